@@ -120,7 +120,8 @@ fn router(running: Arc<RunningRelay>) -> Router {
     };
     let ready = async |State(running): State<Arc<RunningRelay>>| {
         metrics::readiness(
-            (!running.relay.is_ready().await).then_some("the relay's sinks are not registered in every group yet"),
+            (!running.relay.is_ready().await)
+                .then_some("the relay's sinks are not registered in every group yet, or a node runs an older release"),
         )
     };
     Router::new().route("/metrics", get(get_metrics)).route("/health/ready", get(ready)).with_state(running)

@@ -89,10 +89,8 @@ fn measure_queue() {
         let patch = SalePatch { active_max: Some(active_max), ..SalePatch::default() };
         ShardCommand::UpdateSale(UpdateSale { showtime: SHOWTIME, patch })
     };
-    let cursor = |shard: &Shard| match shard.query(&ShardQuery::Showtime(SHOWTIME)) {
-        ShardAnswer::Showtime(Some(view)) => view.cursor,
-        _ => 0,
-    };
+    let cursor =
+        |shard: &Shard| shard.ask(GetShowtime(SHOWTIME)).expect("an answer").expect("the showtime exists").cursor;
     apply_commands(&mut shard, 1_999_998, vec![update(1)]);
     let started = (Instant::now(), thread_cpu_nanos());
     apply_commands(&mut shard, 1_999_999, vec![ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME })]);
@@ -427,7 +425,7 @@ fn old_shows() {
         println!("memory: {:.0} KB a sold-out theatre, {when}", (resident() - before) as f64 / 1e3 / SHOWS as f64);
         if is_compressed {
             let started = Instant::now();
-            (1..=SHOWS).for_each(|show| drop(shard.query(&ShardQuery::Report(ShowtimeId::new(GROUP, show)))));
+            (1..=SHOWS).for_each(|show| drop(shard.ask(GetReport(ShowtimeId::new(GROUP, show)))));
             println!("the report of a compressed one: {:?}", started.elapsed() / SHOWS as u32);
         }
         shards.push(shard);

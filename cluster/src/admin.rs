@@ -32,9 +32,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, GroupPlan, LEVEL_SERVED_MIN,
-    Level, NodeNumber, NodeRecord, NodeState, Outcome, PlacementRecord, PlanGroups, Refusal, RegisterNode, RequestId,
-    RetireNode, SetNodeState, SetPlacement,
+    Directory, DirectoryCommand, Envelope, GetGroupPlan, GetGroups, GetNodes, GetPlacements, GroupId, GroupPlan,
+    LEVEL_SERVED_MIN, Level, NodeNumber, NodeRecord, NodeState, Outcome, PlacementRecord, PlanGroups, Refusal,
+    RegisterNode, RequestId, RetireNode, RoutedQuery, SetNodeState, SetPlacement,
 };
 use vestibule_proto::v1;
 
@@ -121,11 +121,11 @@ impl Admin {
         Self { cluster, ids }
     }
 
-    async fn query_directory(&self, query: DirectoryQuery, timeout: Duration) -> Result<DirectoryAnswer, AdminError> {
+    /// A linearizable read.
+    async fn read<Q: RoutedQuery>(&self, query: Q, timeout: Duration) -> Result<Q::Answer, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
-        let timeout = cluster.scale_timeout(timeout);
-        let answered = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout);
-        answered.await.map(|(answer, _)| answer).map_err(|error| self.with_isolation_error(error.into()))
+        let answer = cluster.ask(query, Consistency::Linearizable, cluster.scale_timeout(timeout)).await;
+        answer.map_err(|error| self.with_isolation_error(error.into()))
     }
 
     /// Replaces a timeout error with the connection errors when no node is reachable.
@@ -152,10 +152,7 @@ impl Admin {
     }
 
     async fn nodes_within(&self, timeout: Duration) -> Result<BTreeMap<NodeId, NodeRecord>, AdminError> {
-        match self.query_directory(DirectoryQuery::Nodes, timeout).await? {
-            DirectoryAnswer::Nodes(nodes) => Ok(nodes.into_iter().map(|node| (node.node.0, node)).collect()),
-            other => Err(unexpected(&other)),
-        }
+        Ok(self.read(GetNodes, timeout).await?.into_iter().map(|node| (node.node.0, node)).collect())
     }
 
     /// The desired voters of each group.
@@ -164,12 +161,7 @@ impl Admin {
     }
 
     async fn placements_within(&self, timeout: Duration) -> Result<BTreeMap<GroupId, PlacementRecord>, AdminError> {
-        match self.query_directory(DirectoryQuery::Placements, timeout).await? {
-            DirectoryAnswer::Placements(placements) => {
-                Ok(placements.into_iter().map(|placement| (placement.group, placement)).collect())
-            }
-            other => Err(unexpected(&other)),
-        }
+        Ok(self.read(GetPlacements, timeout).await?.into_iter().map(|placement| (placement.group, placement)).collect())
     }
 
     async fn node(&self, node: NodeId) -> Result<NodeRecord, AdminError> {
@@ -350,9 +342,7 @@ impl Admin {
         let mut changed = Vec::new();
         let open = reports.iter().filter(|report| !report.disk_full).map(|report| report.node);
         let open: BTreeSet<NodeId> = open.filter(|node| active.contains(node)).collect();
-        let DirectoryAnswer::Groups(formed) = self.query_directory(DirectoryQuery::Groups, TIMEOUT).await? else {
-            return Err(AdminError::Failed("the metadata group did not return the list of groups".to_owned()));
-        };
+        let formed = self.read(GetGroups, TIMEOUT).await?;
         // Skip unformed groups, which must keep their initial placement.
         let wanted = wanted.into_iter().filter(|(group, _)| group.0 as usize <= formed.len()).collect();
         for (group, voters) in Zones::of(&reports).balance(&wanted, &active, &open) {
@@ -372,10 +362,7 @@ impl Admin {
 
     /// The current and the planned number of groups, and the groups reserved for high-demand sales.
     pub async fn group_plan(&self) -> Result<GroupPlan, AdminError> {
-        match self.query_directory(DirectoryQuery::GroupPlan, TIMEOUT).await? {
-            DirectoryAnswer::GroupPlan(plan) => Ok(plan),
-            other => Err(unexpected(&other)),
-        }
+        self.read(GetGroupPlan, TIMEOUT).await
     }
 
     /// Sets the total number of shard groups. New groups get showtimes once the controller has formed them.
@@ -396,10 +383,6 @@ impl Admin {
         };
         self.cluster.hand_over(address, group, to, TIMEOUT).await.map_err(AdminError::Failed)
     }
-}
-
-fn unexpected(answer: &DirectoryAnswer) -> AdminError {
-    AdminError::Failed(format!("unexpected response from the metadata group: {answer:?}"))
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_engine::{Envelope, EventRecord, GroupId, Reply, Sequence, StateMachine, codec};
+use vestibule_engine::{Envelope, EventRecord, GroupId, Reply, RoutedQuery, Sequence, StateMachine, WireQuery};
 
 /// The client interface of a cluster. Requests are routed to the current leader. When a retry is safe, they are retried
 /// with the same request id until `timeout` has passed.
@@ -81,16 +81,27 @@ impl dyn Cluster {
         self.propose_bytes(group, encode_message(envelope), timeout).await
     }
 
-    /// Sends a query to the group. Returns the answer and the log position that it reflects.
-    pub async fn query<M: StateMachine>(
+    /// Sends a query, and returns the answer in the type that the query names.
+    pub async fn ask<Q: RoutedQuery>(
         &self,
-        group: GroupId,
-        query: &M::Query,
+        query: Q,
         consistency: Consistency,
         timeout: Duration,
-    ) -> Result<(M::Answer, Position), QueryError> {
-        let (answer, position) = self.query_bytes(group, codec::encode(query), consistency, timeout).await?;
-        let answer = codec::decode(&answer).map_err(|error| QueryError::Malformed(error.to_string()))?;
+    ) -> Result<Q::Answer, QueryError> {
+        let (answer, _) = self.query(query.group(), &query.into_wire(), consistency, timeout).await?;
+        Q::unpack(answer).map_err(|error| QueryError::Malformed(error.to_string()))
+    }
+
+    /// Sends a query to the group. Returns the whole answer and the log position that it reflects.
+    pub async fn query<W: WireQuery>(
+        &self,
+        group: GroupId,
+        query: &W,
+        consistency: Consistency,
+        timeout: Duration,
+    ) -> Result<(W::Answer, Position), QueryError> {
+        let (answer, position) = self.query_bytes(group, query.encode(), consistency, timeout).await?;
+        let answer = W::decode_answer(&answer).map_err(|error| QueryError::Malformed(error.to_string()))?;
         Ok((answer, position))
     }
 }

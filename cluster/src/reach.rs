@@ -5,7 +5,7 @@ use crate::unreached::Unreached;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
-use vestibule_engine::Timestamp;
+use vestibule_engine::{Level, Timestamp};
 
 /// A node's reachability from one client.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,6 +22,8 @@ pub struct NodeReach {
     pub reports_time: bool,
     /// Whether the node itself considers its clock skewed or unchecked.
     pub is_clock_untrusted: bool,
+    /// The highest level of the node's program, if the node has reported it since it was last unreachable.
+    pub level_max: Option<Level>,
 }
 
 impl NodeReach {
@@ -34,6 +36,7 @@ impl NodeReach {
             clock: None,
             reports_time: false,
             is_clock_untrusted: false,
+            level_max: None,
         }
     }
 }

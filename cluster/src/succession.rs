@@ -9,9 +9,9 @@ use crate::{Cluster, Consistency};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
-    AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockView, CloseQueue, Directory, DirectoryAnswer, DirectoryQuery,
-    ENDED_BLOCK_REASON, Envelope, GroupId, OCCUPIED_BLOCK_REASON, Outcome, PLAN_BLOCK_REASON, Refusal, SeatId, SeatMap,
-    Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId,
+    AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockView, CloseQueue, ENDED_BLOCK_REASON, Envelope, GetAreaSizes,
+    GetBlocks, GetSeats, GetSoldByChannel, GetSuccession, OCCUPIED_BLOCK_REASON, Outcome, PLAN_BLOCK_REASON, Refusal,
+    RoutedQuery, SeatId, SeatMap, Shard, ShardCommand, ShowtimeChange, ShowtimeId, Succession,
 };
 
 /// The block reason for seats that were sold in the replaced sale.
@@ -51,15 +51,9 @@ pub async fn inherit(
         let (reply, position) = cluster.propose::<Shard>(old.group(), &close, timeout).await?;
         reply.result.map_err(AdminError::Refused)?;
         inheritance.ended.push((old, position.index));
-        let request =
-            async |query| cluster.query::<Shard>(old.group(), &query, Consistency::Linearizable, timeout).await;
-        if let (ShardAnswer::Blocks(Some(blocks)), _) = request(ShardQuery::Blocks(old)).await? {
-            inheritance.blocks.extend(blocks);
-        }
-        if let (ShardAnswer::AreaSizes(sizes), _) = request(ShardQuery::AreaSizes(old)).await? {
-            inheritance.merge_area_sizes(sizes);
-        }
-        if let (ShardAnswer::Seats(Some(seats)), _) = request(ShardQuery::Seats(old)).await? {
+        inheritance.blocks.extend(read(cluster, GetBlocks(old), timeout).await?.into_iter().flatten());
+        inheritance.merge_area_sizes(read(cluster, GetAreaSizes(old), timeout).await?);
+        if let Some(seats) = read(cluster, GetSeats(old), timeout).await? {
             inheritance.add_taken_seats(&seats.states, &seats.areas);
         }
     }
@@ -72,12 +66,12 @@ async fn query_origins(
     showtime: ShowtimeId,
     timeout: Duration,
 ) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), AdminError> {
-    let query = DirectoryQuery::Succession(showtime);
-    match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout).await {
-        Ok((DirectoryAnswer::Succession { replaced, original, .. }, _)) => Ok((replaced, original)),
-        Ok(_) => Err(AdminError::Failed("unexpected answer to the query for replaced sales".to_owned())),
-        Err(error) => Err(error.into()),
-    }
+    let Succession { replaced, original, .. } = read(cluster, GetSuccession(showtime), timeout).await?;
+    Ok((replaced, original))
+}
+
+async fn read<Q: RoutedQuery>(cluster: &dyn Cluster, query: Q, timeout: Duration) -> Result<Q::Answer, AdminError> {
+    Ok(cluster.ask(query, Consistency::Linearizable, timeout).await?)
 }
 
 /// Returns the inheritance of a copied showtime. Seats that the original blocks because a replaced sale had sold them
@@ -87,22 +81,16 @@ async fn inherit_from_original(
     id: ShowtimeId,
     timeout: Duration,
 ) -> Result<Inheritance, AdminError> {
-    let request =
-        |group, query| async move { cluster.query::<Shard>(group, &query, Consistency::Linearizable, timeout).await };
     let mut inheritance = Inheritance::default();
-    for query in [ShardQuery::SoldByChannel(id), ShardQuery::Blocks(id), ShardQuery::AreaSizes(id)] {
-        match request(id.group(), query).await?.0 {
-            ShardAnswer::Blocks(Some(blocks)) => inheritance.blocks.extend(blocks),
-            ShardAnswer::AreaSizes(sizes) => inheritance.sizes = sizes,
-            _ => {}
-        }
-    }
+    inheritance.blocks.extend(read(cluster, GetSoldByChannel(id), timeout).await?.into_iter().flatten());
+    inheritance.blocks.extend(read(cluster, GetBlocks(id), timeout).await?.into_iter().flatten());
+    inheritance.sizes = read(cluster, GetAreaSizes(id), timeout).await?;
     inheritance.blocks.retain(|block| {
         ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON, ENDED_BLOCK_REASON].contains(&&*block.reason)
     });
     let mut earlier = query_origins(cluster, id, timeout).await?.0;
     while let Some(old) = earlier.pop().filter(|_| !inheritance.sizes.is_empty()) {
-        if let (ShardAnswer::Seats(Some(seats)), _) = request(old.group(), ShardQuery::Seats(old)).await? {
+        if let Some(seats) = read(cluster, GetSeats(old), timeout).await? {
             for (size, area) in inheritance.sizes.iter_mut().zip(seats.areas) {
                 size.capacity = (size.capacity + area.sold).min(AREA_CAPACITY_MAX);
             }

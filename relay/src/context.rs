@@ -10,7 +10,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
-use vestibule_engine::{GroupId, Millis, Timestamp};
+use vestibule_engine::{GetRestoreStatus, GroupId, Millis, Timestamp};
 
 /// The lease duration, which is also the failover delay after a relay crashes.
 pub(crate) const LEASE_DURATION: Duration = Duration::from_secs(15);
@@ -77,7 +77,7 @@ impl Context {
         let was_allowed = self.may_send_email.load(Ordering::Relaxed);
         // An empty replica knows of no restore, so only a linearizable read can end a pause.
         let consistency = if was_allowed { Consistency::AppliedMin(0) } else { Consistency::Linearizable };
-        let is_paused = match self.cluster.restore_status(consistency).await {
+        let is_paused = match self.cluster.ask(GetRestoreStatus, consistency).await {
             Ok(status) => status.is_some_and(|status| status.is_email_paused),
             Err(_) if was_allowed => false,
             Err(error) => return Err(error),

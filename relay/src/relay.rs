@@ -14,7 +14,7 @@ use tokio::task::JoinSet;
 use tokio::time::sleep;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, ClusterCalls, Consistency};
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, SinksView};
+use vestibule_engine::{GetGroups, GetSinks, GroupId, InGroup, SinksView};
 
 /// The default for how long a lane may fail before it is dead-lettered.
 pub const PARK_AFTER: Duration = Duration::from_secs(60);
@@ -97,8 +97,8 @@ impl Relay {
 
     async fn find_groups(&self, consumers: &mut JoinSet<()>) {
         loop {
-            let answer = self.context.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::AppliedMin(0)).await;
-            let count = if let Ok(DirectoryAnswer::Groups(groups)) = answer { groups.len() as u32 } else { 0 };
+            let answer = self.context.cluster.ask(GetGroups, Consistency::AppliedMin(0)).await;
+            let count = answer.map_or(0, |groups| groups.len() as u32);
             for group in (self.context.groups.fetch_max(count, Ordering::Relaxed) + 1..=count).map(GroupId) {
                 for deliverer in &self.deliverers {
                     consumers.spawn(serve_sink(GroupSink {
@@ -117,8 +117,11 @@ impl Relay {
         self.deliverers.iter().map(|deliverer| deliverer.sink()).collect()
     }
 
-    /// Readiness: whether every group retains events for all of this relay's sinks.
+    /// Readiness: whether the nodes run this release, and every group retains events for all of this relay's sinks.
     pub async fn is_ready(&self) -> bool {
+        if self.context.cluster.outdated_node().is_some() {
+            return false;
+        }
         let has_all =
             |view: &SinksView| self.deliverers.iter().all(|it| view.sinks.iter().any(|sink| sink.sink == it.sink()));
         let views = self.query_sinks().await;
@@ -135,8 +138,9 @@ impl Relay {
     }
 
     async fn query_sinks(&self) -> Vec<Option<SinksView>> {
-        let view =
-            async |group| self.context.cluster.sinks(GroupId(group), None, Consistency::AppliedMin(0)).await.ok();
+        let view = async |group| {
+            self.context.cluster.ask(InGroup(GroupId(group), GetSinks(None)), Consistency::AppliedMin(0)).await.ok()
+        };
         join_all((1..=self.context.groups.load(Ordering::Relaxed)).map(view)).await
     }
 }

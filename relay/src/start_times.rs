@@ -10,7 +10,7 @@ use std::time::Duration;
 use tokio::time::{sleep, timeout};
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, Event, GroupId, Sequence, SetStart, ShardCommand, ShowtimeId, Timestamp,
+    Event, GetShowtimeRecord, GetStarts, GroupId, Sequence, SetStart, ShardCommand, ShowtimeId, Timestamp,
 };
 
 /// The interval between full scans. A watch reports changes immediately, but it can hang.
@@ -50,7 +50,7 @@ impl StartTimeSync {
         let mut current = BTreeMap::new();
         self.unreachable.clear();
         loop {
-            let page = self.context.cluster.starts(from, after).await?;
+            let page = self.context.cluster.ask(GetStarts { from, after }, Consistency::AppliedMin(0)).await?;
             let sequence = *first.get_or_insert(page.sequence);
             for start in page.starts {
                 // One unreachable group must not block updates to the others.
@@ -75,8 +75,7 @@ impl StartTimeSync {
             let (Event::ShowtimeActivated { showtime } | Event::ShowtimeMoved { showtime, .. }) = record.event else {
                 continue;
             };
-            let answer = cluster.ask_directory(&DirectoryQuery::Showtime(showtime), Consistency::Linearizable).await?;
-            if let DirectoryAnswer::Showtime(Some(found)) = answer {
+            if let Some(found) = cluster.read(GetShowtimeRecord(showtime)).await? {
                 self.sync_one(&SetStart { showtime, starts_at: found.starts_at, version: found.version }).await?;
             }
         }

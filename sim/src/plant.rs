@@ -27,7 +27,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::{Duration, SystemTime};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, GroupId, LEVEL_MAX, NodeRecord, NodeState, PlacementRecord, codec,
+    DirectoryQuery, GetGroupPlan, GetNodes, GetPlacements, GroupId, LEVEL_MAX, NodeRecord, NodeState, PlacementRecord,
+    TypedQuery, codec,
 };
 use vestibule_raft::node::Node;
 use vestibule_raft::node::inspect::GroupView;
@@ -300,25 +301,18 @@ impl Plant {
     }
 
     /// Queries the most up-to-date replica of the directory.
-    fn query_directory(&self, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
+    fn ask_directory<Q: TypedQuery<Wire = DirectoryQuery>>(&self, query: Q) -> Option<Q::Answer> {
         let nodes = self.members().into_iter().filter_map(|id| self.machines[&id].node());
         let states = nodes.filter_map(|node| node.state(GroupId::DIRECTORY));
-        let (answer, _) = states.max_by_key(|state| state.progress().next_index)?.query(&codec::encode(query)).ok()?;
-        codec::decode(&answer).ok()
+        let (answer, _) =
+            states.max_by_key(|state| state.progress().next_index)?.query(&codec::encode(&query.into_wire())).ok()?;
+        Q::unpack(codec::decode(&answer).ok()?).ok()
     }
 
     /// The nodes and placements in the directory, from its most advanced replica.
     pub fn directory(&self) -> (BTreeMap<NodeId, NodeRecord>, BTreeMap<GroupId, PlacementRecord>) {
-        let nodes = match self.query_directory(&DirectoryQuery::Nodes) {
-            Some(DirectoryAnswer::Nodes(nodes)) => nodes.into_iter().map(|node| (node.node.0, node)).collect(),
-            _ => BTreeMap::new(),
-        };
-        let placements = match self.query_directory(&DirectoryQuery::Placements) {
-            Some(DirectoryAnswer::Placements(placements)) => {
-                placements.into_iter().map(|placement| (placement.group, placement)).collect()
-            }
-            _ => BTreeMap::new(),
-        };
+        let nodes = self.ask_directory(GetNodes).into_iter().flatten().map(|node| (node.node.0, node)).collect();
+        let placements = self.ask_directory(GetPlacements).into_iter().flatten().map(|it| (it.group, it)).collect();
         (nodes, placements)
     }
 
@@ -425,7 +419,7 @@ impl Plant {
         if let Some(node) = self.members().iter().find(|node| self.machines[*node].running.get() < LEVEL_MAX) {
             return Some(format!("node {node} runs an older version"));
         }
-        if let Some(DirectoryAnswer::GroupPlan(plan)) = self.query_directory(&DirectoryQuery::GroupPlan)
+        if let Some(plan) = self.ask_directory(GetGroupPlan)
             && plan.count < plan.planned
         {
             return Some(format!("{} of {} groups are formed", plan.count, plan.planned));

@@ -24,7 +24,7 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Event, GroupId, OrderId, OrderState, Shard, ShardAnswer, ShardQuery, TaxReceipt, UserId};
+use vestibule_engine::{Event, GroupId, OrderId, OrderState, ShardAnswer, ShardQuery, TaxReceipt, UserId};
 use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead};
 use vestibule_raft::node::{Node, NodeConfig, NodeSeams};
 use vestibule_raft::seams::Clock;
@@ -207,7 +207,7 @@ impl Restore {
         let cluster: &dyn Cluster = &*cluster;
         for (&id, &user) in &orders {
             let query = ShardQuery::Order(id);
-            match cluster.query::<Shard>(id.group(), &query, Consistency::Linearizable, TIMEOUT).await?.0 {
+            match cluster.query(id.group(), &query, Consistency::Linearizable, TIMEOUT).await?.0 {
                 ShardAnswer::Order(Some(order)) if order.user == user && order.state != OrderState::PendingPayment => {}
                 other => {
                     return Err(format!("{id} was completed before the backup, but is restored as {other:?}").into());

@@ -11,9 +11,10 @@ use vestibule_cluster::seams::{Clock, IdSource, SystemClock, SystemIds};
 use vestibule_cluster::succession::Inheritance;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    ChangeTour, CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, Gate, GroupId, GroupRecord,
-    Method, Millis, NewRound, OpenQueue, OrganisationId, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale, Shard,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
+    ChangeTour, CountAddresses, CountsAddresses, Envelope, Gate, GetBusyQueues, GetEvent, GetGroups, GetOrganisation,
+    GetPublicStatus, GetSeatMap, GetSeats, GetShowtime, GetShowtimeRecord, GetShowtimes, GetVenueDetails, GroupId,
+    GroupRecord, InGroup, Method, Millis, NewRound, OpenQueue, OrganisationId, PurgeShowtime, PutRehearsal, Refusal,
+    RequestId, RoutedQuery, Sale, Shard, ShardCommand, ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
 };
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -51,23 +52,17 @@ impl Rehearsal {
     pub(super) async fn plan(cluster: Arc<dyn Cluster>, admin: &Admin, args: &RehearseArgs) -> anyhow::Result<Self> {
         let original = args.showtime;
         let now = SystemClock.now();
-        let found = read_directory(&*cluster, DirectoryQuery::Showtime(original)).await;
+        let found = read(&*cluster, GetShowtimeRecord(original)).await;
         let found = found.map_err(|error| cluster.isolation().map_or(error, |isolation| anyhow!("{isolation}")))?;
-        let DirectoryAnswer::Showtime(Some(record)) = found else {
+        let Some(record) = found else {
             ensure!(!original.is_round(), "{original} is a round: name one of its tour's dates");
             bail!("there is no showtime {original}")
         };
-        let title = match read_directory(&*cluster, DirectoryQuery::Event(record.event)).await? {
-            DirectoryAnswer::Event(Some(event)) => event.details.title,
-            _ => original.to_string(),
-        };
-        let venue = match read_directory(&*cluster, DirectoryQuery::VenueDetails(record.venue)).await? {
-            DirectoryAnswer::VenueDetails(Some(venue)) => venue.name,
-            _ => record.venue.to_string(),
-        };
-        let DirectoryAnswer::Organisation(Some(owner)) =
-            read_directory(&*cluster, DirectoryQuery::Organisation(record.organisation)).await?
-        else {
+        let event = read(&*cluster, GetEvent(record.event)).await?;
+        let title = event.map_or_else(|| original.to_string(), |event| event.details.title);
+        let venue = read(&*cluster, GetVenueDetails(record.venue)).await?;
+        let venue = venue.map_or_else(|| record.venue.to_string(), |venue| venue.name);
+        let Some(owner) = read(&*cluster, GetOrganisation(record.organisation)).await? else {
             bail!("the organisation of {original} does not exist")
         };
         let overview = admin.overview().await;
@@ -79,10 +74,8 @@ impl Rehearsal {
         let has_followers = overview.placements.get(&group).is_some_and(|placement| placement.voters.len() > 1);
         ensure!(has_followers || !args.transfer_leadership, "--transfer-leadership needs at least two nodes");
 
-        let read = async |query| read(&*cluster, original.group(), query).await;
-        let (ShardAnswer::Showtime(Some(view)), ShardAnswer::SeatMap(Some(seat_map))) =
-            (read(ShardQuery::Showtime(original)).await?, read(ShardQuery::SeatMap(original)).await?)
-        else {
+        let view = read(&*cluster, GetShowtime(original)).await?;
+        let Some((view, seat_map)) = view.zip(read(&*cluster, GetSeatMap(original)).await?) else {
             bail!("{original} is still being put on sale: try again in a moment");
         };
         ensure!(view.sale.method != Method::Reject, "{original} rejects all buyers: choose another queue method first");
@@ -93,7 +86,7 @@ impl Rehearsal {
         let id = if tour_limit.is_some() { tour.date(0) } else { ShowtimeId::rehearsal(group, random_counter()) };
         let inheritance = Inheritance::of_copy(&*cluster, original, TIMEOUT).await?;
         let mut settings: Vec<_> = inheritance.blocks(id, &seat_map).collect();
-        if read(ShardQuery::CountsAddresses(original)).await? == ShardAnswer::CountsAddresses(true) {
+        if read(&*cluster, CountsAddresses(original)).await? {
             settings.push(ShardCommand::CountAddresses(CountAddresses { showtime: id, counts: true }));
         }
         // An announced opening would stop rebalancing in the whole cluster, so the copy opens by command.
@@ -150,8 +143,7 @@ impl Rehearsal {
     }
 
     pub(super) async fn seats(&self) -> anyhow::Result<SeatTotals> {
-        let ShardAnswer::Seats(Some(seats)) = read(&*self.cluster, self.id.group(), ShardQuery::Seats(self.id)).await?
-        else {
+        let Some(seats) = read(&*self.cluster, GetSeats(self.id)).await? else {
             bail!("the copy is gone");
         };
         let count = |wanted: &[u8]| seats.states.iter().filter(|state| wanted.contains(state)).count() as u32;
@@ -165,8 +157,7 @@ impl Rehearsal {
         // The only possible refusal says that the copy does not exist.
         let _ = self.send(ShardCommand::PurgeShowtime(PurgeShowtime { showtime })).await?;
         let wait = async {
-            let query = ShardQuery::Showtime(showtime);
-            while read(&*self.cluster, self.id.group(), query.clone()).await? != ShardAnswer::Showtime(None) {
+            while read(&*self.cluster, GetShowtime(showtime)).await?.is_some() {
                 tokio::time::sleep(Duration::from_millis(100)).await;
             }
             Ok(())
@@ -187,8 +178,8 @@ pub(super) struct SeatTotals {
     pub(super) taken: u32,
 }
 
-async fn read(cluster: &dyn Cluster, group: GroupId, query: ShardQuery) -> anyhow::Result<ShardAnswer> {
-    Ok(cluster.query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
+async fn read<Q: RoutedQuery>(cluster: &dyn Cluster, query: Q) -> anyhow::Result<Q::Answer> {
+    Ok(cluster.ask(query, Consistency::Linearizable, TIMEOUT).await?)
 }
 
 /// A random part for the id of a rehearsal, too short to name a tour.
@@ -201,14 +192,10 @@ async fn read_tour_limit(cluster: &dyn Cluster, date: ShowtimeId, now: Timestamp
     if date.tour().is_none() {
         return Ok(None);
     }
-    match read(cluster, date.group(), ShardQuery::PublicStatus(date, now)).await? {
-        ShardAnswer::PublicStatus(Some(status)) => Ok(status.sale.tour.map(|tour| tour.limit)),
-        _ => bail!("{date} is still being put on sale: try again in a moment"),
+    match read(cluster, GetPublicStatus(date, now)).await? {
+        Some(status) => Ok(status.sale.tour.map(|tour| tour.limit)),
+        None => bail!("{date} is still being put on sale: try again in a moment"),
     }
-}
-
-async fn read_directory(cluster: &dyn Cluster, query: DirectoryQuery) -> anyhow::Result<DirectoryAnswer> {
-    Ok(cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?.0)
 }
 
 /// Refuses a cluster that cannot hold a rehearsal.
@@ -245,17 +232,14 @@ pub(super) async fn danger_to_real_sales(
 
 /// Finds a sale that was opened by hand, or that is still busy long after its opening.
 async fn find_busy_queue(cluster: &dyn Cluster, overview: &Overview, now: Timestamp) -> Option<ShowtimeId> {
-    let query = ShardQuery::BusyQueues(BUSY_QUEUE_LEN, Timestamp(now.0.saturating_sub(OPENING_DISTANCE_MIN.0)));
+    let query = GetBusyQueues(BUSY_QUEUE_LEN, Timestamp(now.0.saturating_sub(OPENING_DISTANCE_MIN.0)));
     let mut groups = overview.led();
     groups.retain(|group, led| *group != GroupId::DIRECTORY && led.is_some());
     let reads = Vec::from_iter(
-        groups.into_keys().map(|group| cluster.query::<Shard>(group, &query, Consistency::AppliedMin(0), TIMEOUT)),
+        groups.into_keys().map(|group| cluster.ask(InGroup(group, query.clone()), Consistency::AppliedMin(0), TIMEOUT)),
     );
     // A group that does not answer is asked again while the rehearsal runs.
-    futures::future::join_all(reads).await.into_iter().find_map(|answer| match answer {
-        Ok((ShardAnswer::Showtimes(ids), _)) => ids.first().copied(),
-        _ => None,
-    })
+    futures::future::join_all(reads).await.into_iter().find_map(|ids| ids.ok()?.first().copied())
 }
 
 /// The emptiest group that is not the original's, is not reserved and has no other rehearsal, with its number of
@@ -267,15 +251,13 @@ async fn choose_group(
     force: bool,
 ) -> anyhow::Result<(GroupId, u64)> {
     let reserved = admin.group_plan().await?.kept;
-    let DirectoryAnswer::Groups(mut groups) = read_directory(cluster, DirectoryQuery::Groups).await? else {
-        bail!("unexpected response to the query for groups");
-    };
+    let mut groups = read(cluster, GetGroups).await?;
     groups.retain(|it| it.group != original && !reserved.contains_key(&it.group));
     // New showtimes go to the last groups least often.
     groups.sort_by_key(|it| (it.showtimes, Reverse(it.group)));
     for GroupRecord { group, showtimes } in groups {
-        let stored = read(cluster, group, ShardQuery::Showtimes).await?;
-        if !matches!(stored, ShardAnswer::Showtimes(ids) if ids.iter().any(|id| id.is_rehearsal())) {
+        let stored = read(cluster, InGroup(group, GetShowtimes)).await?;
+        if !stored.iter().any(|id| id.is_rehearsal()) {
             ensure!(
                 showtimes == 0 || force,
                 "no group is empty: add one with `vestibule ctl groups`, or use --force to share {group} with its showtimes"

@@ -5,7 +5,7 @@ use crate::session::Session;
 use crate::support::{Cluster, eventually};
 use crate::{group_of, repetitions, run_serially};
 use std::time::{Duration, Instant};
-use vestibule_engine::{HoldAnswer, HoldId, ShardAnswer, ShardQuery, codec};
+use vestibule_engine::{GetHold, HoldAnswer, HoldId, ShardQuery, TypedQuery, codec};
 
 /// The number of queries sent while the node is suspended, and again right after it resumes.
 const QUERIES: usize = 50;
@@ -17,9 +17,8 @@ fn check_no_stale_reads(session: &mut Session, hold: HoldId) -> (usize, usize) {
     for _ in 0..QUERIES {
         match session.next() {
             Some(Ok(answer)) => {
-                let ShardAnswer::Hold(found) = codec::decode(&answer).expect("an answer") else {
-                    panic!("that is no answer to the question")
-                };
+                let found =
+                    GetHold::unpack(codec::decode(&answer).expect("an answer")).expect("the answer about a hold");
                 assert!(
                     matches!(&found, HoldAnswer::Live(found) if found.hold == hold),
                     "the node answers from an old state: {found:?}"

@@ -63,11 +63,11 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
         assert!(matches!(reported, Err(ProposeError::Forbidden(_))), "{reported:?}");
     }
     let query = DirectoryQuery::Staff(StaffQuery::OperatorKey);
-    let reported = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
+    let reported = nodes.query(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
     assert!(reported.is_err());
     let query = DirectoryQuery::Staff(StaffQuery::Keys);
     nodes
-        .query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT)
+        .query(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT)
         .await
         .expect("the nodes answer the query for keys");
 

@@ -10,7 +10,7 @@ use std::time::Duration;
 use vestibule_cluster::grpc::GrpcCluster;
 use vestibule_cluster::seams::TcpConnector;
 use vestibule_cluster::{Cluster as Groups, Consistency};
-use vestibule_engine::{GroupId, Shard, ShardAnswer, ShardQuery, ShowtimeId};
+use vestibule_engine::{GetShowtimes, GroupId, InGroup, ShowtimeId};
 
 /// The command line for a rehearsal. The latency limit suits a busy test machine.
 fn rehearse(cluster: &Cluster, showtime: &str, report: &Path, more: &str) -> Vec<&'static str> {
@@ -30,8 +30,10 @@ fn stored_rehearsals(cluster: &Cluster) -> Vec<ShowtimeId> {
         let groups: Arc<dyn Groups> = GrpcCluster::new(seeds, Arc::new(TcpConnector));
         let mut all = Vec::new();
         for group in (1..=GROUPS as u32).map(GroupId) {
-            let query = groups.query::<Shard>(group, &ShardQuery::Showtimes, Consistency::Linearizable, TIMEOUT);
-            let (ShardAnswer::Showtimes(ids), _) = query.await.expect("the group answers") else { panic!("no list") };
+            let ids = groups
+                .ask(InGroup(group, GetShowtimes), Consistency::Linearizable, TIMEOUT)
+                .await
+                .expect("the group answers");
             all.extend(ids.into_iter().filter(|id| id.is_rehearsal()));
         }
         all

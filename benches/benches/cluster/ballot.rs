@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
-    AddressKey, Credentials, IdentityCommand, InvitationResult, ShowtimeId, TicketId, UserId, fingerprint,
+    AddressKey, Credentials, GetReachable, IdentityCommand, InvitationResult, ShowtimeId, TicketId, UserId, fingerprint,
 };
 
 const IN_FLIGHT: usize = 2_000;
@@ -73,7 +73,8 @@ async fn invite(cluster: &ClusterCalls, showtime: ShowtimeId, count: u64) {
     let mut sent = 0;
     while sent < count {
         assert!(Instant::now() < deadline, "only {sent} winners were invited");
-        let unsent = cluster.reachable(showtime, 1, u64::MAX).await.expect("the group answers").tickets;
+        let unsent =
+            cluster.read(GetReachable { showtime, from: 1, to: u64::MAX }).await.expect("the group answers").tickets;
         sent += unsent.len() as u64;
         let note = |number| cluster.note_invitation(TicketId { showtime, number }, InvitationResult::Sent);
         futures::future::try_join_all(unsent.into_iter().map(note)).await.expect("the group answers");

@@ -93,9 +93,9 @@ pub(crate) async fn run(args: &Sizes) {
 /// Sells `count` seats, and returns their entry codes.
 async fn sell(cluster: &dyn Cluster, signer: &PassKeys, showtime: ShowtimeId, count: usize) -> Vec<String> {
     let group = showtime.group();
-    let query = ShardQuery::SeatMap(showtime);
-    let asked = cluster.query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await;
-    let Ok((ShardAnswer::SeatMap(Some(map)), _)) = asked else { panic!("the showtime has no seats") };
+    let Ok(Some(map)) = cluster.ask(GetSeatMap(showtime), Consistency::Linearizable, TIMEOUT).await else {
+        panic!("the showtime has no seats")
+    };
     let plain = (0..).zip(map.seats()).filter(|(_, seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0);
     let seats: Vec<SeatId> = plain.map(|(id, _)| SeatId(id)).take(count).collect();
     let send = async |command| {

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use vestibule_cluster::{Cluster, Consistency};
-use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatIndex, Shard, ShardAnswer, ShardQuery, ShowtimeId};
+use vestibule_engine::{GetSeatMap, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatIndex, ShowtimeId};
 
 /// A gateway process, killed on drop.
 pub(crate) struct Gateway {
@@ -113,9 +113,9 @@ impl OnSale {
         let showtime: ShowtimeId = sold["showtimeId"].as_str().and_then(|id| id.parse().ok()).expect("an id");
 
         let cluster: Arc<dyn Cluster> = nodes.client();
-        let query = ShardQuery::SeatMap(showtime);
-        let asked = cluster.query::<Shard>(showtime.group(), &query, Consistency::Linearizable, TIMEOUT).await;
-        let Ok((ShardAnswer::SeatMap(Some(map)), _)) = asked else { panic!("it has no seats") };
+        let Ok(Some(map)) = cluster.ask(GetSeatMap(showtime), Consistency::Linearizable, TIMEOUT).await else {
+            panic!("it has no seats")
+        };
         let index = SeatIndex::new(&map);
         let plain =
             index.labels().zip(map.seats()).filter(|(_, seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0);

@@ -84,11 +84,8 @@ async fn start(directory: &Path, config: NodeConfig) -> (Running, Times) {
 /// How many users have joined, by a linearizable read.
 async fn place_count(cluster: &GrpcCluster) -> u64 {
     let cluster: &dyn Cluster = cluster;
-    let asked = cluster.query::<Shard>(GROUP, &ShardQuery::Showtime(AWAITED), Consistency::Linearizable, TIMEOUT).await;
-    match asked.expect("the group answers").0 {
-        ShardAnswer::Showtime(Some(view)) => view.joined,
-        other => panic!("the showtime is answered by {other:?}"),
-    }
+    let view = cluster.ask(GetShowtime(AWAITED), Consistency::Linearizable, TIMEOUT).await;
+    view.expect("the group answers").expect("the showtime exists").joined
 }
 
 /// Adds `places` users to the queue in the stopped node's checkpoint.

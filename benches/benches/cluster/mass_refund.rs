@@ -130,19 +130,23 @@ impl Shop {
         reply.result.expect("the command is valid")
     }
 
-    async fn ask(&self, query: ShardQuery) -> ShardAnswer {
-        self.cluster.query::<Shard>(GroupId(1), &query, Consistency::Linearizable, TIMEOUT).await.expect("an answer").0
+    async fn ask<Q: TypedQuery>(&self, query: Q) -> Q::Answer {
+        self.cluster.ask(InGroup(GroupId(1), query), Consistency::Linearizable, TIMEOUT).await.expect("an answer")
+    }
+
+    async fn is_paid(&self, order: OrderId) -> bool {
+        let record = self.ask(GetOrderRecords { ids: vec![order], parts: order_part::View::parts() }).await.remove(0);
+        record.unpack::<order_part::View>().expect("the order's view").state == OrderState::Completed
     }
 
     async fn stock(&self, showtime: ShowtimeId) -> Stock {
-        let ShardAnswer::SeatMap(Some(map)) = self.ask(ShardQuery::SeatMap(showtime)).await else { panic!("no seats") };
+        let map = self.ask(GetSeatMap(showtime)).await.expect("the showtime has seats");
         let plain = (0..).zip(map.seats()).filter(|(_, seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0);
         Stock { showtime, seats: plain.map(|(id, _)| SeatId(id)).collect(), sold: AtomicUsize::new(0) }
     }
 
     async fn owing(&self) -> u64 {
-        let ShardAnswer::PollQueues(queues) = self.ask(ShardQuery::PollQueues(Timestamp(0))).await else { panic!() };
-        queues.owing
+        self.ask(GetPollQueues(Timestamp(0))).await.owing
     }
 
     /// Orders a seat and opens its payment. Unless `is_due`, no gateway polls it.
@@ -177,8 +181,7 @@ impl Shop {
                 let path = format!("/api/v1/webhooks/payments/main?order={order}");
                 gateway.send("POST", &path, "", &format!("id={}", reference(order, amount))).await;
             }
-            let is_paid = |answer| matches!(answer, ShardAnswer::Order(Some(it)) if it.state == OrderState::Completed);
-            while !is_paid(self.ask(ShardQuery::Order(order)).await) {
+            while !self.is_paid(order).await {
                 assert!(begun.elapsed() < TIMEOUT, "the payment was never noticed");
                 tokio::time::sleep(Duration::from_millis(10)).await;
             }

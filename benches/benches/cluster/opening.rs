@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{Cluster, Consistency};
-use vestibule_engine::{Shard, ShardAnswer, ShardQuery};
+use vestibule_engine::GetShowtime;
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
@@ -67,10 +67,8 @@ pub(crate) async fn run(args: &Sizes) {
 /// Counts these users' distinct tickets. Joining again returns a user's ticket, and must not lengthen the queue.
 async fn places(cluster: &dyn Cluster, crowd: &Crowd, sale: &OnSale, people: &[Person]) -> usize {
     let length = async || {
-        let query = ShardQuery::Showtime(sale.showtime);
-        let asked = cluster.query::<Shard>(sale.showtime.group(), &query, Consistency::Linearizable, TIMEOUT).await;
-        let (ShardAnswer::Showtime(Some(view)), _) = asked.expect("an answer") else { panic!("the sale is gone") };
-        view.joined
+        let view = cluster.ask(GetShowtime(sale.showtime), Consistency::Linearizable, TIMEOUT).await;
+        view.expect("an answer").expect("the sale exists").joined
     };
     let before = length().await;
     let path = sale.path("queue/entries");

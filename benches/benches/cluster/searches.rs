@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use std::time::{Duration, Instant};
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    CreateEvent, CreateOrganisation, Directory, DirectoryCommand, DirectoryQuery, Envelope, EventDetails, EventFilter,
+    CreateEvent, CreateOrganisation, Directory, DirectoryCommand, Envelope, EventDetails, EventFilter, GetEvents,
     GroupId, Outcome, UserId,
 };
 
@@ -82,8 +82,8 @@ async fn search(searched: SearchTarget, gateway: &Gateway, cluster: &dyn Cluster
         }
         SearchTarget::Nodes => {
             let text = Some(format!("evening {NOWHERE}"));
-            let query = DirectoryQuery::Events(EventFilter { text, ..EventFilter::default() });
-            let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0), TIMEOUT);
+            let query = GetEvents(EventFilter { text, ..EventFilter::default() });
+            let asked = cluster.ask(query, Consistency::AppliedMin(0), TIMEOUT);
             asked.await.expect("an answer");
         }
     }

@@ -1,33 +1,21 @@
 //! The time of the last successful backup, whether continuous backup is expected, and the sales that a restore has paused.
 
-use super::{Admin, AdminError, TIMEOUT, unexpected};
+use super::{Admin, AdminError, TIMEOUT};
 use crate::cluster::{Cluster, Consistency};
 use futures::{StreamExt, TryStreamExt};
 use std::time::Duration;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, ExpectContinuousBackup, GroupId,
-    RecordBackup, RequestId, ResumeQueue, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp,
+    DirectoryCommand, Envelope, ExpectContinuousBackup, ExpectsContinuousBackup, GetLastBackup, GetPausedByRestore,
+    GroupId, InGroup, RecordBackup, RequestId, ResumeQueue, Shard, ShardCommand, ShowtimeId, Timestamp,
 };
 
 impl Admin {
     /// The sales that `ctl restore` has paused, and nobody has resumed. `timeout` applies to each group.
     pub async fn paused_sales(&self, timeout: Duration) -> Result<Vec<ShowtimeId>, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
-        let ask = |group| async move {
-            match cluster
-                .query::<Shard>(GroupId(group), &ShardQuery::PausedByRestore, Consistency::Linearizable, timeout)
-                .await
-            {
-                Ok((ShardAnswer::Showtimes(paused), _)) => Ok(paused),
-                Ok(_) => Err(AdminError::Failed("unexpected answer to the query for paused sales".to_owned())),
-                Err(error) => Err(AdminError::from(error)),
-            }
-        };
-        futures::stream::iter(1..=self.group_plan().await?.count)
-            .map(ask)
-            .buffered(super::processes::GROUP_CONCURRENCY)
-            .try_concat()
-            .await
+        let ask = |group| cluster.ask(InGroup(GroupId(group), GetPausedByRestore), Consistency::Linearizable, timeout);
+        let groups = futures::stream::iter(1..=self.group_plan().await?.count);
+        Ok(groups.map(ask).buffered(super::processes::GROUP_CONCURRENCY).try_concat().await?)
     }
 
     /// Resumes all [paused sales](Self::paused_sales).
@@ -58,12 +46,7 @@ impl Admin {
     /// Whether continuous backup is expected to run. This wakes no quiescent group, and may lag.
     pub async fn expects_continuous_backup(&self) -> Result<bool, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
-        let query = DirectoryQuery::ExpectsContinuousBackup;
-        match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0), TIMEOUT).await {
-            Ok((DirectoryAnswer::ExpectsContinuousBackup(is_expected), _)) => Ok(is_expected),
-            Ok((other, _)) => Err(unexpected(&other)),
-            Err(error) => Err(error.into()),
-        }
+        Ok(cluster.ask(ExpectsContinuousBackup, Consistency::AppliedMin(0), TIMEOUT).await?)
     }
 
     /// The median of the nodes' clocks, without those that know that they are wrong. Backups are dated with it, so that they
@@ -81,9 +64,6 @@ impl Admin {
 
     /// When the last successful backup of this cluster began, if one is recorded.
     pub async fn last_backup(&self) -> Result<Option<Timestamp>, AdminError> {
-        match self.query_directory(DirectoryQuery::LastBackup, TIMEOUT).await? {
-            DirectoryAnswer::LastBackup(at) => Ok(at),
-            other => Err(unexpected(&other)),
-        }
+        self.read(GetLastBackup, TIMEOUT).await
     }
 }

@@ -1,14 +1,12 @@
 //! Explicit initialisation of a cluster, and the admission of named nodes.
 
-use super::{Admin, AdminError, STATUS_TIMEOUT, TIMEOUT, unexpected};
+use super::{Admin, AdminError, STATUS_TIMEOUT, TIMEOUT};
 use crate::ids::NodeId;
 use futures::future::join_all;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, LEVEL_SERVED_MIN, NodeNumber, NodeState, RegisterNamedNode,
-};
+use vestibule_engine::{DirectoryCommand, GetNodeNames, LEVEL_SERVED_MIN, NodeNumber, NodeState, RegisterNamedNode};
 use vestibule_proto::v1::{Founder, InitPlan, NodeDescription};
 
 fn failed<T>(reason: String) -> Result<T, AdminError> {
@@ -61,10 +59,7 @@ impl Admin {
 
     /// The names of nodes, including removed ones.
     pub async fn node_names(&self) -> Result<BTreeMap<NodeId, String>, AdminError> {
-        match self.query_directory(DirectoryQuery::NodeNames, TIMEOUT).await? {
-            DirectoryAnswer::NodeNames(names) => Ok(names.into_iter().map(|(node, name)| (node.0, name)).collect()),
-            other => Err(unexpected(&other)),
-        }
+        Ok(self.read(GetNodeNames, TIMEOUT).await?.into_iter().map(|(node, name)| (node.0, name)).collect())
     }
 
     /// The node that `text` means: an id, or the current holder of a name.

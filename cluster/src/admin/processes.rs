@@ -6,8 +6,7 @@ use crate::ids::NodeId;
 use futures::StreamExt;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, LEVEL_SERVED_MIN, Level, RaiseLevel, RestoreStatus,
-    Shard, ShardAnswer, ShardQuery, StaffAnswer, StaffQuery,
+    DirectoryCommand, GetRestoreStatus, GetSinks, GroupId, InGroup, LEVEL_SERVED_MIN, Level, RaiseLevel, RestoreStatus,
 };
 use vestibule_proto::v1::{ClientProcess, NodeDescription};
 
@@ -120,26 +119,21 @@ impl Admin {
 
     /// What is still paused, if the cluster was restored from a backup.
     pub async fn restore_status(&self) -> Option<RestoreStatus> {
-        match self.query_directory(DirectoryQuery::Staff(StaffQuery::Restore), QUICK_OVERVIEW_TIMEOUT).await {
-            Ok(DirectoryAnswer::Staff(StaffAnswer::Restore(status))) => status,
-            _ => None,
-        }
+        self.read(GetRestoreStatus, QUICK_OVERVIEW_TIMEOUT).await.ok().flatten()
     }
 
     /// Sums up the email outboxes of the shards that have a leader.
     pub async fn waiting_email(&self, overview: &Overview) -> WaitingEmail {
         let cluster: &dyn Cluster = &*self.cluster;
-        let query = ShardQuery::Sinks(None);
         let shards = overview.led().into_iter().filter(|(group, _)| *group != GroupId::DIRECTORY);
         let shards: Vec<_> = shards.filter_map(|(group, led)| Some((group, led?.leader.now))).collect();
-        let query = &query;
         let ask = |(group, now)| async move {
-            (now, cluster.query::<Shard>(group, query, Consistency::AppliedMin(0), QUICK_OVERVIEW_TIMEOUT).await)
+            (now, cluster.ask(InGroup(group, GetSinks(None)), Consistency::AppliedMin(0), QUICK_OVERVIEW_TIMEOUT).await)
         };
         let answers: Vec<_> = futures::stream::iter(shards).map(ask).buffered(GROUP_CONCURRENCY).collect().await;
         let mut email = WaitingEmail::default();
         for (now, answer) in answers {
-            let Ok((ShardAnswer::Sinks(view), _)) = answer else { continue };
+            let Ok(view) = answer else { continue };
             for sink in view.sinks.iter().filter(|it| it.sink == "mail" || it.sink.starts_with("mail:")) {
                 let delay_ms = sink.waits_since.map_or(0, |since| now.saturating_sub(since.0));
                 email.is_configured = true;

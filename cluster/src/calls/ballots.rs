@@ -2,9 +2,7 @@
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
-use vestibule_engine::{
-    BallotEntry, ChangeTour, InvitationResult, ShardAnswer, ShardCommand, ShardQuery, TicketId, TourChange,
-};
+use vestibule_engine::{BallotEntry, ChangeTour, GetBallotEntry, InvitationResult, ShardCommand, TicketId, TourChange};
 
 impl ClusterCalls {
     /// The entry that a queue ticket is, or `None` if its queue is not a ballot (linearizable read).
@@ -12,8 +10,7 @@ impl ClusterCalls {
         if !ticket.showtime.is_round() {
             return Ok(None);
         }
-        let answer = self.read_shard(ticket.showtime.group(), ShardQuery::BallotEntry(ticket)).await?;
-        expect_answer!(answer, ShardAnswer::BallotEntry(entry) => entry)
+        self.read(GetBallotEntry(ticket)).await
     }
 
     /// Reports what became of a winner's invitation, so that their turn can expire. Any other ticket is ignored.

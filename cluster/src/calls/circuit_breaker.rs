@@ -11,7 +11,7 @@ use std::sync::Weak;
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
-use vestibule_engine::{Directory, DirectoryQuery, GroupId, Shard, ShardQuery};
+use vestibule_engine::{DirectoryQuery, GroupId, ShardQuery};
 
 /// The backoff between probes, which doubles up to the maximum. Each probe has the normal query timeout.
 const PROBE_BACKOFF_MIN: Duration = Duration::from_millis(100);
@@ -167,10 +167,10 @@ pub(super) async fn probe_until_recovered(
         }
         let answer = if group == GroupId::DIRECTORY {
             let query = DirectoryQuery::Groups;
-            cluster.query::<Directory>(group, &query, consistency, timeout).await.map(|(_, position)| position.index)
+            cluster.query(group, &query, consistency, timeout).await.map(|(_, position)| position.index)
         } else {
             let query = ShardQuery::History;
-            cluster.query::<Shard>(group, &query, consistency, timeout).await.map(|(_, position)| position.index)
+            cluster.query(group, &query, consistency, timeout).await.map(|(_, position)| position.index)
         };
         match answer {
             Ok(index) => breaker.record_response(key, index),

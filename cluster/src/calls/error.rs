@@ -2,7 +2,7 @@
 
 use crate::{ProposeError, QueryError};
 use std::time::Duration;
-use vestibule_engine::{GroupId, Refusal};
+use vestibule_engine::{GroupId, Refusal, WrongAnswer};
 
 /// Why a call to the cluster failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -59,6 +59,12 @@ impl CallError {
             Self::NoLeader(unanswered) | Self::Unavailable(unanswered) => unanswered.silent_for,
             _ => None,
         }
+    }
+}
+
+impl From<WrongAnswer> for CallError {
+    fn from(error: WrongAnswer) -> Self {
+        Self::Bug(error.to_string())
     }
 }
 

@@ -3,12 +3,10 @@
 use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
-use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 use vestibule_engine::{
-    Account, AddressKey, AddressRecord, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, IdentityAnswer,
-    IdentityCommand, IdentityQuery, KeyOwner, OrganisationId, Outcome, RequestId, ShardAnswer, ShardCommand,
-    ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, Timestamp, UserId, canonical_email, email_spellings,
+    Account, AddressKey, AddressRecord, DirectoryCommand, GetAccount, GetAccountGroups, GetAddress, GroupId,
+    IdentityCommand, InGroup, Outcome, RequestId, ShardCommand, StaffCommand, UserId, canonical_email, email_spellings,
 };
 
 impl ClusterCalls {
@@ -27,29 +25,10 @@ impl ClusterCalls {
         self.directory(request, DirectoryCommand::Staff(Box::new(command))).await?.outcome()
     }
 
-    /// Sends an identity query to a shard.
-    pub async fn ask_identity(
-        &self,
-        group: GroupId,
-        query: IdentityQuery,
-        consistency: Consistency,
-    ) -> Result<IdentityAnswer, CallError> {
-        let answer = self.read_shard_at(group, ShardQuery::Identity(query), consistency).await?;
-        expect_answer!(answer, ShardAnswer::Identity(answer) => answer)
-    }
-
-    /// Sends an identity or key query to the directory.
-    pub async fn ask_staff(&self, query: StaffQuery, consistency: Consistency) -> Result<StaffAnswer, CallError> {
-        let answer = self.ask_directory(&DirectoryQuery::Staff(query), consistency).await?;
-        expect_answer!(answer, DirectoryAnswer::Staff(answer) => answer)
-    }
-
     /// The number of groups that store accounts; 0 before the first account. It never changes afterwards.
     pub async fn account_groups(&self) -> Result<u32, CallError> {
-        if self.account_groups.load(Ordering::Relaxed) == 0
-            && let StaffAnswer::AccountGroups(groups) =
-                self.ask_staff(StaffQuery::AccountGroups, Consistency::Linearizable).await?
-        {
+        if self.account_groups.load(Ordering::Relaxed) == 0 {
+            let groups = self.read(GetAccountGroups).await?;
             self.account_groups.fetch_max(groups, Ordering::Relaxed);
         }
         Ok(self.account_groups.load(Ordering::Relaxed))
@@ -58,16 +37,13 @@ impl ClusterCalls {
     /// Reads an account. The caller must have checked that the account's home group exists.
     pub async fn account(&self, user: UserId, consistency: Consistency) -> Result<Option<Box<Account>>, CallError> {
         let Some(home) = user.home() else { return Ok(None) };
-        let answer = self.ask_identity(home, IdentityQuery::Account(user), consistency).await?;
-        expect_answer!(answer, IdentityAnswer::Account(account) => account)
+        self.ask(InGroup(home, GetAccount(user)), consistency).await
     }
 
     /// The record of an email address (linearizable read).
     pub async fn address(&self, key: AddressKey) -> Result<AddressRecord, CallError> {
         let groups @ 1.. = self.account_groups().await? else { return Ok(AddressRecord::default()) };
-        let answer =
-            self.ask_identity(key.home(groups), IdentityQuery::Address(key), Consistency::Linearizable).await?;
-        expect_answer!(answer, IdentityAnswer::Address(record) => record)
+        self.read(InGroup(key.home(groups), GetAddress(key))).await
     }
 
     /// The spelling of an email address from which its [`AddressKey`] is derived. This is the canonical form, unless a
@@ -100,23 +76,5 @@ impl ClusterCalls {
         let Some((user, _)) = record.owner else { return Ok(None) };
         let account = self.account(user, Consistency::Linearizable).await?;
         Ok(account.filter(|account| account.keys().any(|own| own == key)).map(|account| (user, account)))
-    }
-
-    /// An organisation's team (linearizable read).
-    pub async fn team(&self, organisation: OrganisationId) -> Result<Box<Team>, CallError> {
-        let answer = self.ask_staff(StaffQuery::Team(organisation), Consistency::Linearizable).await?;
-        expect_answer!(answer, StaffAnswer::Team(team) => team)
-    }
-
-    /// The owners of an organisation's API keys, by key id (linearizable read).
-    pub async fn key_owners(&self, organisation: OrganisationId) -> Result<BTreeMap<u64, KeyOwner>, CallError> {
-        let answer = self.ask_staff(StaffQuery::KeyOwners(organisation), Consistency::Linearizable).await?;
-        expect_answer!(answer, StaffAnswer::KeyOwners(owners) => owners)
-    }
-
-    /// The organisations whose admins must be asked to review their keys. Any replica may answer.
-    pub async fn key_reviews(&self) -> Result<Vec<(OrganisationId, Timestamp)>, CallError> {
-        let answer = self.ask_staff(StaffQuery::KeyReviews, Consistency::AppliedMin(0)).await?;
-        expect_answer!(answer, StaffAnswer::KeyReviews(reviews) => reviews)
     }
 }

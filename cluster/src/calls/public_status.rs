@@ -3,7 +3,7 @@
 use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::{Consistency, Position};
-use vestibule_engine::{PublicStatus, ShardAnswer, ShardQuery, ShowtimeId, TierChoices, Timestamp};
+use vestibule_engine::{GetPublicStatus, PublicStatus, ShowtimeId, TierChoices, Timestamp};
 
 impl ClusterCalls {
     /// A sale's public status, with its prices at `now`. A replica may lag, so a miss is retried as a linearizable read.
@@ -33,7 +33,7 @@ impl ClusterCalls {
         now: Timestamp,
         consistency: Consistency,
     ) -> Result<Option<(PublicStatus, Position)>, CallError> {
-        let (answer, position) = self.ask_shard(id.group(), &ShardQuery::PublicStatus(id, now), consistency).await?;
-        expect_answer!(answer, ShardAnswer::PublicStatus(status) => status.map(|status| (*status, position)))
+        let (status, position) = self.ask_with_position(GetPublicStatus(id, now), consistency).await?;
+        Ok(status.map(|status| (*status, position)))
     }
 }

@@ -4,7 +4,7 @@ use super::circuit_breaker::{BreakerKey, CircuitBreaker, Responder, probe_until_
 use super::error::{CallError, Unanswered};
 use crate::admin::AdminError;
 use crate::succession::{Inheritance, inherit};
-use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
+use crate::{Cluster, Consistency, NodeId, NodeReach, Position, ProposeError, QueryError, WatchError};
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -13,8 +13,8 @@ use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GroupId, LEVEL_SERVED_MIN,
-    Outcome, Refusal, RequestId, Sequence, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine,
+    Directory, DirectoryCommand, Envelope, EventRecord, GroupId, LEVEL_MAX, LEVEL_SERVED_MIN, Outcome, Refusal,
+    RequestId, RoutedQuery, Sequence, Shard, ShardCommand, ShowtimeId, StateMachine, WireQuery,
 };
 
 /// Typed calls to a cluster. Cheap to clone.
@@ -95,6 +95,12 @@ impl ClusterCalls {
     /// The reachability of each node from this client.
     pub fn nodes(&self) -> Vec<NodeReach> {
         self.cluster.nodes()
+    }
+
+    /// A reachable node that runs an older release, and so cannot answer this release's queries.
+    pub fn outdated_node(&self) -> Option<NodeId> {
+        let is_outdated = |node: &NodeReach| node.level_max.is_some_and(|level| level < LEVEL_MAX);
+        self.nodes().into_iter().find(is_outdated).map(|node| node.node)
     }
 
     /// See [`Cluster::scale_timeout`]. The timeouts of commands and queries are scaled already.
@@ -213,46 +219,39 @@ impl ClusterCalls {
         })
     }
 
-    /// Queries a shard group.
-    pub async fn ask_shard(
-        &self,
-        group: GroupId,
-        query: &ShardQuery,
-        consistency: Consistency,
-    ) -> Result<(ShardAnswer, Position), CallError> {
-        self.query_group::<Shard>(group, query, consistency).await
+    /// Sends a query, and returns the answer in the type that the query names.
+    pub async fn ask<Q: RoutedQuery>(&self, query: Q, consistency: Consistency) -> Result<Q::Answer, CallError> {
+        let (answer, _) = self.query_group(query.group(), &query.into_wire(), consistency).await?;
+        Ok(Q::unpack(answer)?)
     }
 
-    /// A shard group's answer to a linearizable read.
-    pub(super) async fn read_shard(&self, group: GroupId, query: ShardQuery) -> Result<ShardAnswer, CallError> {
-        self.read_shard_at(group, query, Consistency::Linearizable).await
+    /// Like [`Self::ask`], as a linearizable read.
+    pub fn read<Q: RoutedQuery>(&self, query: Q) -> impl Future<Output = Result<Q::Answer, CallError>> {
+        self.ask(query, Consistency::Linearizable)
     }
 
-    pub(super) async fn read_shard_at(
+    /// Like [`Self::ask`], with the log position that the answer reflects.
+    pub async fn ask_with_position<Q: RoutedQuery>(
         &self,
-        group: GroupId,
-        query: ShardQuery,
+        query: Q,
         consistency: Consistency,
-    ) -> Result<ShardAnswer, CallError> {
-        Ok(self.query_group::<Shard>(group, &query, consistency).await?.0)
+    ) -> Result<(Q::Answer, Position), CallError> {
+        let (answer, position) = self.query_group(query.group(), &query.into_wire(), consistency).await?;
+        Ok((Q::unpack(answer)?, position))
     }
 
-    /// Queries the directory.
-    pub async fn ask_directory(
-        &self,
-        query: &DirectoryQuery,
-        consistency: Consistency,
-    ) -> Result<DirectoryAnswer, CallError> {
-        Ok(self.query_group::<Directory>(GroupId::DIRECTORY, query, consistency).await?.0)
+    /// Reads what a command would cost or refund. Fails with [`CallError::Refused`] if the command would be refused.
+    pub async fn quote<T>(&self, query: impl RoutedQuery<Answer = Result<T, Refusal>>) -> Result<T, CallError> {
+        self.read(query).await?.map_err(|refusal| CallError::Refused { refusal, replayed: false })
     }
 
     /// Sends a query. Fails fast while the circuit breaker is open.
-    fn query_group<'a, M: StateMachine<Query: Sync>>(
+    fn query_group<'a, W: WireQuery>(
         &'a self,
         group: GroupId,
-        query: &'a M::Query,
+        query: &'a W,
         consistency: Consistency,
-    ) -> BoxFuture<'a, Result<(M::Answer, Position), CallError>> {
+    ) -> BoxFuture<'a, Result<(W::Answer, Position), CallError>> {
         Box::pin(async move {
             let barrier = self.barriers.as_ref().and_then(|all| all.lock().get(&group).copied());
             let consistency = match (consistency, barrier) {
@@ -267,8 +266,7 @@ impl ClusterCalls {
             let begun = Instant::now();
             self.check_breaker(key, self.scale_timeout(self.read_timeout), CallError::Unavailable)
                 .inspect_err(|_| self.counter.queried(false))?;
-            let answer =
-                self.cluster.query::<M>(group, query, consistency, self.scale_timeout(self.read_timeout)).await;
+            let answer = self.cluster.query(group, query, consistency, self.scale_timeout(self.read_timeout)).await;
             self.counter.queried(answer.is_ok());
             if let (Some(barriers), Consistency::Linearizable, Ok((_, position))) =
                 (&self.barriers, consistency, &answer)
@@ -300,37 +298,27 @@ impl ClusterCalls {
         })
     }
 
-    /// Queries any replica that has applied `index`, and returns the value that `pick` extracts with the response's log
-    /// position. A replica may lag, so a miss is retried as a linearizable read.
-    pub async fn find_in_shard<T>(
+    /// Asks any replica that has applied `index`. A replica may lag, so a miss is retried as a linearizable read.
+    pub async fn find<T>(
         &self,
-        group: GroupId,
-        query: &ShardQuery,
+        query: impl RoutedQuery<Answer = Option<T>>,
         index: u64,
-        pick: impl Fn(ShardAnswer) -> Option<T>,
-    ) -> Result<Option<(T, Position)>, CallError> {
-        self.find::<Shard, T>(group, query, index, pick).await
+    ) -> Result<Option<T>, CallError> {
+        Ok(self.find_map(query, index, |found| found).await?.map(|(found, _)| found))
     }
 
-    /// Like [`Self::find_in_shard`], for the directory.
-    pub async fn find_in_directory<T>(
+    /// Like [`Self::find`], where `pick` says what counts as a miss. Also returns the answer's log position.
+    pub async fn find_map<Q: RoutedQuery, T>(
         &self,
-        query: &DirectoryQuery,
-        pick: impl Fn(DirectoryAnswer) -> Option<T>,
-    ) -> Result<Option<(T, Position)>, CallError> {
-        self.find::<Directory, T>(GroupId::DIRECTORY, query, 0, pick).await
-    }
-
-    async fn find<M: StateMachine<Query: Sync>, T>(
-        &self,
-        group: GroupId,
-        query: &M::Query,
+        query: Q,
         index: u64,
-        pick: impl Fn(M::Answer) -> Option<T>,
+        pick: impl Fn(Q::Answer) -> Option<T>,
     ) -> Result<Option<(T, Position)>, CallError> {
+        let group = query.group();
+        let query = query.into_wire();
         for consistency in [Consistency::AppliedMin(index), Consistency::Linearizable] {
-            let (answer, position) = self.query_group::<M>(group, query, consistency).await?;
-            if let Some(found) = pick(answer) {
+            let (answer, position) = self.query_group(group, &query, consistency).await?;
+            if let Some(found) = pick(Q::unpack(answer)?) {
                 return Ok(Some((found, position)));
             }
         }

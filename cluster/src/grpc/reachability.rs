@@ -10,7 +10,7 @@ use std::sync::Mutex;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::Timestamp;
+use vestibule_engine::{Level, Timestamp};
 use vestibule_proto::v1;
 
 /// How long a node must be unreachable before this is logged. The node may still be starting.
@@ -37,6 +37,8 @@ pub(crate) struct NodeConnectionState {
     /// Whether the node's status lacked its time.
     omits_time: bool,
     is_clock_untrusted: bool,
+    /// From the node's last status. A failure clears it, because the node may return with another program.
+    level_max: Option<Level>,
     /// How long the last status request took, whether or not it succeeded.
     status_time: Duration,
     /// Whether a response was late since then.
@@ -73,6 +75,7 @@ impl GrpcCluster {
         let contact = contacts.entry(address.to_owned()).or_default();
         contact.node = status.node;
         contact.omits_time = status.now == 0;
+        contact.level_max = Some(status.level_max);
         contact.identity = Some(NodeIdentity::of(status));
         if status.now > 0 && took <= ROUND_TRIP_MAX {
             contact.clock = Some((Timestamp(status.now), begun + took / 2));
@@ -88,6 +91,7 @@ impl GrpcCluster {
         if contact.last_response.is_none_or(|received| received < begun) {
             contact.identity = None;
             contact.clock = None;
+            contact.level_max = None;
             contact.failing = match contact.failing.take() {
                 // A connection often closes without a cause, so keep the earlier, more specific error.
                 Some(known) if why == Unreached::Closed => Some(known),
@@ -146,7 +150,7 @@ impl GrpcCluster {
         let seeds = self.seeds();
         let contacts = lock(&self.contacts);
         let known = seeds.into_iter().filter_map(|address| {
-            let NodeConnectionState { node, failing, clock, omits_time, is_clock_untrusted, .. } =
+            let NodeConnectionState { node, failing, clock, omits_time, is_clock_untrusted, level_max, .. } =
                 contacts.get(&address)?;
             let unreached = failing.as_ref().map(|(why, since)| (why.clone(), since.elapsed()));
             let now = |(said, at): &(Timestamp, Instant)| {
@@ -159,6 +163,7 @@ impl GrpcCluster {
                 clock: clock.as_ref().map(now),
                 reports_time: !omits_time,
                 is_clock_untrusted: *is_clock_untrusted,
+                level_max: *level_max,
             })
         });
         known.collect()

@@ -313,7 +313,7 @@ async fn organisations(cluster: &GrpcCluster, consistency: Consistency) -> Resul
     let cluster: &dyn Cluster = cluster;
     let timeout = Duration::from_secs(2);
     let query = DirectoryQuery::Organisations;
-    let (answer, position) = cluster.query::<Directory>(GroupId::DIRECTORY, &query, consistency, timeout).await?;
+    let (answer, position) = cluster.query(GroupId::DIRECTORY, &query, consistency, timeout).await?;
     match answer {
         DirectoryAnswer::Organisations(organisations) => Ok((organisations.len(), position.index)),
         other => panic!("{other:?} is no answer to that"),

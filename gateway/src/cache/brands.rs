@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, OrganisationId, Profile, ProfileOf};
+use vestibule_engine::{GetOrganisations, GetProfiles, GetSettings, OrganisationId, Profile, ProfileOf};
 use vestibule_notifications::{LOGO_FIELD, brand_colour};
 use vestibule_web::views::Brand;
 
@@ -34,9 +34,7 @@ pub(super) async fn load_brand(
         ..Brand::default()
     };
     // If the query fails, the pages have the default colour.
-    if let Ok(DirectoryAnswer::Settings(settings)) =
-        cluster.ask_directory(&DirectoryQuery::Settings(organisation), consistency).await
-    {
+    if let Ok(settings) = cluster.ask(GetSettings(organisation), consistency).await {
         brand.sheet = brand_colour(&settings).map(vestibule_web::brand_sheet_path);
     }
     brand
@@ -74,12 +72,8 @@ impl SiteBrandCache {
 
 async fn load_site_brand(cluster: &ClusterCalls) -> Result<Brand, ServiceError> {
     let consistency = Consistency::AppliedMin(0);
-    let DirectoryAnswer::Organisations(all) =
-        cluster.ask_directory(&DirectoryQuery::Organisations, consistency).await?
-    else {
-        return Err(ServiceError::internal("unexpected answer to an organisations query"));
-    };
+    let all = cluster.ask(GetOrganisations, consistency).await?;
     let [only] = all.as_slice() else { return Ok(Brand::default()) };
-    let profiles = cluster.profiles(vec![ProfileOf::Organisation(only.organisation)], consistency).await?;
+    let profiles = cluster.ask(GetProfiles(vec![ProfileOf::Organisation(only.organisation)]), consistency).await?;
     Ok(load_brand(cluster, only.organisation, &only.name, profiles.values().next(), consistency).await)
 }

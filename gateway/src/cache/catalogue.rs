@@ -27,8 +27,9 @@ use tokio::sync::{OnceCell, Semaphore, watch};
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventMatcher, EventText, Millis,
-    OrganisationId, ProfileOf, Sequence, Timestamp, VenueId, codec,
+    CatalogueEvent, CataloguePart, EventEntry, EventFilter, EventId, EventMatcher, EventText, GetCatalogue,
+    GetCatalogueSince, GetProfiles, Millis, OrganisationId, ProfileOf, RoutedQuery, Sequence, Timestamp, VenueId,
+    codec,
 };
 
 /// A copy this old is refreshed before a search.
@@ -397,8 +398,8 @@ impl Inner {
             let index = self.cluster.directory_index();
             let known = self.copy.read().as_ref().map(|copy| (copy.history, copy.sequence));
             let Some((history, sequence)) = known else { return self.read_all().await };
-            let query = DirectoryQuery::CatalogueSince { history, sequence };
-            let Some(part) = self.fetch_page(&query, index).await? else { return self.read_all().await };
+            let query = GetCatalogueSince { history, sequence };
+            let Some(part) = self.fetch_page(query, index).await? else { return self.read_all().await };
             let has_more = part.has_more;
             let listed: Vec<IndexedEvent> = self.index_events(part.events, index).await?;
             let mut copy = self.copy.write();
@@ -429,8 +430,8 @@ impl Inner {
         let wanted: Vec<_> = events.iter().filter(|it| !it.starts.is_empty()).map(of).collect();
         for wanted in wanted.chunks(PROFILES_PER_QUERY) {
             // A replica that is older than the page would leave a stale running time in the copy.
-            let found = match self.cluster.profiles(wanted.to_vec(), Consistency::Linearizable).await {
-                Err(_) => self.cluster.profiles(wanted.to_vec(), Consistency::AppliedMin(index)).await,
+            let found = match self.cluster.read(GetProfiles(wanted.to_vec())).await {
+                Err(_) => self.cluster.ask(GetProfiles(wanted.to_vec()), Consistency::AppliedMin(index)).await,
                 found => found,
             };
             profiles.extend(found.map_err(|_| BACKOFF)?);
@@ -463,7 +464,7 @@ impl Inner {
         };
         loop {
             let after = copy.events.keys().next_back().copied();
-            let part = self.fetch_page(&DirectoryQuery::Catalogue { after }, index).await?.ok_or(BACKOFF)?;
+            let part = self.fetch_page(GetCatalogue { after }, index).await?.ok_or(BACKOFF)?;
             // Parts may come from several replicas. Changes since the oldest of them are read again.
             copy.sequence = copy.sequence.min(part.sequence);
             copy.history = part.history;
@@ -485,8 +486,12 @@ impl Inner {
     }
 
     /// Queries any replica that has applied `index`. `Ok(None)` means that the changes are no longer available.
-    async fn fetch_page(&self, query: &DirectoryQuery, index: u64) -> Result<Option<Box<CataloguePart>>, Duration> {
-        self.cluster.catalogue(query, index).await.map_err(|error| {
+    async fn fetch_page(
+        &self,
+        query: impl RoutedQuery<Answer = Option<Box<CataloguePart>>>,
+        index: u64,
+    ) -> Result<Option<Box<CataloguePart>>, Duration> {
+        self.cluster.ask(query, Consistency::AppliedMin(index)).await.map_err(|error| {
             tracing::debug!(code = %ServiceError::from(error).code(), "the catalogue cannot be read");
             BACKOFF
         })

@@ -15,8 +15,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, Profile, ProfileOf,
-    ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp, VenueDetails, VenueId,
+    EventEntry, EventFilter, EventId, GetEvent, GetEventShowtimes, GetEvents, GetOrganisation, GetProfiles,
+    GetVenueDetails, GroupId, OrganisationId, Profile, ProfileOf, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp,
+    VenueDetails, VenueId,
 };
 use vestibule_web::views::Brand;
 
@@ -172,19 +173,15 @@ async fn load_entry(
     let venues: BTreeSet<VenueId> = showtimes.iter().map(|showtime| showtime.venue).collect();
     let mut found = BTreeMap::new();
     for &venue in venues.iter().take(ZONES_MAX) {
-        let query = DirectoryQuery::VenueDetails(venue);
-        if let DirectoryAnswer::VenueDetails(Some(details)) = cluster.ask_directory(&query, consistency).await? {
+        if let Some(details) = cluster.ask(GetVenueDetails(venue), consistency).await? {
             found.insert(venue, *details);
         }
     }
-    let query = DirectoryQuery::Organisation(event.organisation);
-    let seller = match cluster.ask_directory(&query, Consistency::AppliedMin(0)).await? {
-        DirectoryAnswer::Organisation(Some(record)) => record.name,
-        _ => String::new(),
-    };
+    let seller = cluster.ask(GetOrganisation(event.organisation), Consistency::AppliedMin(0)).await?;
+    let seller = seller.map(|record| record.name).unwrap_or_default();
     let wanted = [ProfileOf::Event(id), ProfileOf::Organisation(event.organisation)];
     let wanted = wanted.into_iter().chain(found.keys().copied().map(ProfileOf::Venue)).collect();
-    let profiles = cluster.profiles(wanted, consistency).await?;
+    let profiles = cluster.ask(GetProfiles(wanted), consistency).await?;
     let profile = profiles.get(&ProfileOf::Organisation(event.organisation));
     let brand = load_brand(cluster, event.organisation, &seller, profile, consistency).await;
     Ok(CachedEvent { event, showtimes, seller, brand, venues: found, profiles })
@@ -206,25 +203,15 @@ async fn read_event_at(
     consistency: Consistency,
     is_own: impl FnOnce(OrganisationId) -> bool,
 ) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), ServiceError> {
-    let pick = |answer| match answer {
-        DirectoryAnswer::Event(event) => event,
-        _ => None,
-    };
-    let query = DirectoryQuery::Event(id);
     let found = match consistency {
-        Consistency::Linearizable => {
-            pick(cluster.ask_directory(&query, consistency).await?).map(|it| (it, consistency))
-        }
+        Consistency::Linearizable => cluster.ask(GetEvent(id), consistency).await?.map(|it| (it, consistency)),
         Consistency::AppliedMin(_) => {
-            let found = cluster.find_in_directory(&query, pick).await?;
+            let found = cluster.find_map(GetEvent(id), 0, |event| event).await?;
             found.map(|(event, position)| (event, Consistency::AppliedMin(position.index)))
         }
     };
     let (event, consistency) = found.ok_or_else(no_such_event)?;
-    let query = DirectoryQuery::Showtimes(id);
-    let DirectoryAnswer::Showtimes(mut showtimes) = cluster.ask_directory(&query, consistency).await? else {
-        return Err(ServiceError::internal("unexpected answer to a showtimes query"));
-    };
+    let mut showtimes = cluster.ask(GetEventShowtimes(id), consistency).await?;
 
     if showtimes.is_empty() && !is_own(event.organisation) && !is_listed(cluster, id, consistency).await? {
         return Err(no_such_event());
@@ -238,8 +225,6 @@ async fn read_event_at(
 /// Whether an event is in the public list.
 async fn is_listed(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<bool, ServiceError> {
     let just_this = EventFilter { after: Some(EventId(id.0.saturating_sub(1))), limit: 1, ..EventFilter::default() };
-    match cluster.ask_directory(&DirectoryQuery::Events(just_this), consistency).await? {
-        DirectoryAnswer::Events { events, .. } => Ok(events.iter().any(|event| event.event == id)),
-        _ => Err(ServiceError::internal("unexpected answer to an events query")),
-    }
+    let (events, _) = cluster.ask(GetEvents(just_this), consistency).await?;
+    Ok(events.iter().any(|event| event.event == id))
 }

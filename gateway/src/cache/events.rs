@@ -8,7 +8,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{EventRecord, GroupId, Sequence};
+use vestibule_engine::{EventRecord, GetHistory, GroupId, InGroup, Sequence};
 
 /// The TTL of the cached history id. The id changes when it is first assigned and when the cluster is restored from a
 /// backup.
@@ -78,7 +78,7 @@ impl GroupEvents {
 
     /// Reads the history id from any replica.
     pub(super) async fn fetch_history(&self) -> Option<u64> {
-        let (history, _) = self.cluster.history(self.group, Consistency::AppliedMin(0)).await.ok()?;
+        let (history, _) = self.cluster.ask(InGroup(self.group, GetHistory), Consistency::AppliedMin(0)).await.ok()?;
         *self.history.lock() = Some((history, Instant::now()));
         Some(history)
     }
@@ -112,7 +112,7 @@ impl GroupEvents {
             head.asked_at = Some(Instant::now());
             head.is_unanswered = true;
         }
-        if let Ok((_, last)) = self.cluster.history(self.group, Consistency::Linearizable).await {
+        if let Ok((_, last)) = self.cluster.read(InGroup(self.group, GetHistory)).await {
             let mut head = self.head.lock();
             head.last = last;
             head.is_unanswered = false;

@@ -21,8 +21,8 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior};
-use vestibule_cluster::{ClusterCalls, Consistency, WatchError};
-use vestibule_engine::{EventRecord, GroupId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId};
+use vestibule_cluster::{ClusterCalls, WatchError};
+use vestibule_engine::{EventRecord, GetHistory, GetSeats, GroupId, InGroup, SeatsView, Sequence, ShowtimeId};
 
 /// Exponential backoff for retrying a broken watch or a failed snapshot.
 const BACKOFF_MIN: Duration = Duration::from_millis(20);
@@ -275,7 +275,7 @@ impl Task {
         let Ok(permit) = checks.clone().try_reserve_owned() else { return };
         let cluster = self.cluster.clone();
         tokio::spawn(async move {
-            if let Ok((history, last)) = cluster.history(showtime.group(), Consistency::Linearizable).await {
+            if let Ok((history, last)) = cluster.read(InGroup(showtime.group(), GetHistory)).await {
                 permit.send(LeaderPosition { history, last });
             }
         });
@@ -329,8 +329,6 @@ async fn snapshot(
 ) -> Result<Option<Snapshot>, ServiceError> {
     // Read before the seats: if another history begins in between, the next check finds this one outdated.
     let history = events.fetch_history().await.unwrap_or(0);
-    let query = ShardQuery::Seats(showtime.id());
-    let pick = |answer| if let ShardAnswer::Seats(view) = answer { view } else { None };
-    let found = cluster.find_in_shard(showtime.group(), &query, 0, pick).await?;
-    Ok(found.map(|(view, _)| (history, view)))
+    let found = cluster.find(GetSeats(showtime.id()), 0).await?;
+    Ok(found.map(|view| (history, view)))
 }

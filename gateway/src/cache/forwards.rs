@@ -13,7 +13,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, ShowtimeId, ShowtimeRecord, ShowtimeState};
+use vestibule_engine::{GetShowtimeRecord, GetSuccession, GroupId, ShowtimeId, ShowtimeRecord, ShowtimeState};
 
 const CAPACITY: usize = 50_000;
 /// An id that did not forward is looked up again after this long, in the background.
@@ -114,16 +114,12 @@ impl ForwardCache {
     }
 
     async fn read(&self, id: ShowtimeId, consistency: Consistency) -> Result<Option<ShowtimeId>, ServiceError> {
-        let DirectoryAnswer::Succession { successor, .. } =
-            self.cluster.ask_directory(&DirectoryQuery::Succession(id), consistency).await?
-        else {
-            return Err(ServiceError::internal("unexpected response to the query for a successor"));
-        };
+        let successor = self.cluster.ask(GetSuccession(id), consistency).await?.successor;
         if let Some(successor) = successor
-            && let Some(record) = self.cluster.showtime_record(successor).await?
+            && let Some(record) = self.cluster.read(GetShowtimeRecord(successor)).await?
             && record.state != ShowtimeState::Provisioning
             // A draft that was published under another id has no record.
-            && (relocated_from(&record) == Some(id) || self.cluster.showtime_record(id).await?.is_none())
+            && (relocated_from(&record) == Some(id) || self.cluster.read(GetShowtimeRecord(id)).await?.is_none())
         {
             self.insert(id, successor);
             return Ok(Some(successor));

@@ -10,7 +10,7 @@ use std::fmt;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 use vestibule_cluster::ClusterCalls;
-use vestibule_engine::{EventId, GroupId, OrganisationId, Picture};
+use vestibule_engine::{EventId, GetPicture, GroupId, InGroup, OrganisationId, Picture};
 
 /// Bounds the cache to 40 MiB.
 const CAPACITY: NonZeroUsize = NonZeroUsize::new(256).expect("the constant is not zero");
@@ -82,7 +82,9 @@ impl PictureCache {
         let cluster = cluster.clone();
         let known = Arc::clone(&self.entries);
         let read = || async move {
-            let Some(picture) = cluster.picture(name.group, organisation, event).await? else { return Ok(None) };
+            let Some(picture) = cluster.read(InGroup(name.group, GetPicture(organisation, event))).await? else {
+                return Ok(None);
+            };
             let name = PictureName::of(name.group, &picture);
             let Picture { small, large } = Arc::unwrap_or_clone(picture);
             let shown = CachedPicture { name, small: small.into(), large: large.into() };

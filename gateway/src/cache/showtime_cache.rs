@@ -22,11 +22,11 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_cluster::ClusterCalls;
 use vestibule_cluster::seams::Clock;
-use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Holder, Refusal, ShowtimeId, ShowtimeState, TicketId, UserId,
-    VenueId, VenueRecord,
+    GetGroups, GetRoomOfRun, GetShowtimeRecord, GetVenue, GetVenueSeatMap, GroupId, GroupRecord, HoldId, Holder,
+    Refusal, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketId, UserId, VenueId, VenueRecord,
 };
 
 /// The TTL of negative cache entries, which keep guessed showtime ids from reaching the directory.
@@ -188,13 +188,11 @@ impl ShowtimeCache {
         }
         // A lagging replica must not bring the plan from before a correction back.
         let outdated = self.showtimes.lock().peek(&id).is_some();
-        let on_sale = |answer| match answer {
-            DirectoryAnswer::Showtime(found) => found.filter(|record| record.state != ShowtimeState::Provisioning),
-            _ => None,
-        };
+        let on_sale =
+            |found: Option<Box<ShowtimeRecord>>| found.filter(|record| record.state != ShowtimeState::Provisioning);
         let found = match outdated {
-            true => self.cluster.showtime_record(id).await?,
-            false => self.cluster.find_in_directory(&DirectoryQuery::Showtime(id), on_sale).await?.map(|it| it.0),
+            true => self.cluster.read(GetShowtimeRecord(id)).await?,
+            false => self.cluster.find_map(GetShowtimeRecord(id), 0, on_sale).await?.map(|it| it.0),
         };
         let (record, layout, room) = if let Some(record) = found {
             let layout = self.layout_version(record.venue, record.seat_map_version).await?;
@@ -204,9 +202,7 @@ impl ShowtimeCache {
             && let Some((record, venue)) = read_round(&self.cluster, tour, id).await?
         {
             (record, Arc::new(Layout::new(&venue)?), None)
-        } else if let Some(room) =
-            self.cluster.rooms(&DirectoryQuery::RoomOfRun(id), Consistency::Linearizable).await?.pop()
-        {
+        } else if let Some(room) = self.cluster.read(GetRoomOfRun(id)).await? {
             let (record, venue) = run_as_showtime(&room);
             (record, Arc::new(Layout::new(&venue)?), Some(room.room))
         } else if id.is_rehearsal()
@@ -260,12 +256,7 @@ impl ShowtimeCache {
         if let Some(layout) = self.layouts.lock().get(&venue) {
             return Ok(Arc::clone(layout));
         }
-        let pick = |answer| match answer {
-            DirectoryAnswer::Venue(found) => found,
-            _ => None,
-        };
-        let found = self.cluster.find_in_directory(&DirectoryQuery::Venue(venue), pick).await?;
-        let (record, _) = found.ok_or(Refusal::NoSuchVenue)?;
+        let record = self.cluster.find(GetVenue(venue), 0).await?.ok_or(Refusal::NoSuchVenue)?;
         let layout = Arc::new(Layout::new(&record)?);
         self.layouts.lock().put(venue, Arc::clone(&layout));
         Ok(layout)
@@ -288,13 +279,8 @@ impl ShowtimeCache {
     }
 
     async fn load_version(&self, venue: VenueId, version: u32) -> Result<Arc<Layout>, ServiceError> {
-        let ask = async |query| self.cluster.ask_directory(&query, Consistency::Linearizable).await;
-        let DirectoryAnswer::SeatMap(Some(map)) = ask(DirectoryQuery::SeatMap { venue, version }).await? else {
-            return Err(Refusal::NoSuchVenue.into());
-        };
-        let DirectoryAnswer::Venue(Some(current)) = ask(DirectoryQuery::Venue(venue)).await? else {
-            return Err(Refusal::NoSuchVenue.into());
-        };
+        let map = self.cluster.read(GetVenueSeatMap { venue, version }).await?.ok_or(Refusal::NoSuchVenue)?;
+        let current = self.cluster.read(GetVenue(venue)).await?.ok_or(Refusal::NoSuchVenue)?;
         let is_current = current.seat_map_version == version;
         let layout = Arc::new(Layout::new(&VenueRecord { map, seat_map_version: version, ..*current })?);
         if is_current {
@@ -373,12 +359,7 @@ impl ShowtimeCache {
 
     /// How many shard groups there are.
     pub(crate) async fn group_count(&self) -> Result<u32, ServiceError> {
-        let last = |answer| match answer {
-            DirectoryAnswer::Groups(groups) => groups.iter().map(|record| record.group.0).max(),
-            _ => None,
-        };
-        let found = self.cluster.find_in_directory(&DirectoryQuery::Groups, last).await?;
-        Ok(found.map_or(0, |(last, _)| last))
+        Ok(self.cluster.find_map(GetGroups, 0, last_group).await?.map_or(0, |(last, _)| last))
     }
 
     /// Refuses a group that does not exist, since no node could answer for it.
@@ -388,13 +369,8 @@ impl ShowtimeCache {
         }
         let is_unknown = || group.0 > self.groups.load(Ordering::Relaxed);
         if is_unknown() && self.groups_asked_at.lock().is_none_or(|at| at.elapsed() > GROUPS_AGE_MIN) {
-            let enough = |answer| match answer {
-                DirectoryAnswer::Groups(groups) => {
-                    groups.iter().map(|record| record.group.0).max().filter(|last| *last >= group.0)
-                }
-                _ => None,
-            };
-            let found = self.cluster.find_in_directory(&DirectoryQuery::Groups, enough).await?;
+            let enough = |groups| last_group(groups).filter(|last| *last >= group.0);
+            let found = self.cluster.find_map(GetGroups, 0, enough).await?;
             self.groups.fetch_max(found.map_or(0, |(last, _)| last), Ordering::Relaxed);
             *self.groups_asked_at.lock() = Some(Instant::now());
         }
@@ -418,4 +394,8 @@ impl ShowtimeCache {
         let age = self.feeds.lock().values().map(Feed::age).max().unwrap_or_default();
         self.metrics.set_cache_stats(age, self.showtimes.lock().len());
     }
+}
+
+fn last_group(groups: Vec<GroupRecord>) -> Option<u32> {
+    groups.iter().map(|record| record.group.0).max()
 }

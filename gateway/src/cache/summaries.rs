@@ -7,7 +7,9 @@ use crate::common::ttl_cache::TtlCache;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{Money, PublicStatus, QueueState, ShowtimeId, ShowtimeRecord, ShowtimeTerms, Timestamp};
+use vestibule_engine::{
+    GetTerms, Money, PublicStatus, QueueState, ShowtimeId, ShowtimeRecord, ShowtimeTerms, Timestamp,
+};
 
 const CAPACITY: usize = 4_096;
 const AGE_MAX: Duration = Duration::from_secs(10);
@@ -46,7 +48,7 @@ impl SummaryCache {
         let cluster = cluster.clone();
         let known = Arc::clone(&self.entries);
         let read = || async move {
-            if let Some(terms) = cluster.showtime_terms(id, Consistency::AppliedMin(0)).await? {
+            if let Some(terms) = cluster.ask(GetTerms(id), Consistency::AppliedMin(0)).await? {
                 let status = cluster.public_status(id, now, Consistency::AppliedMin(0)).await?;
                 let Some((PublicStatus { view, sale, .. }, _)) = status else { return Ok(()) };
                 let summary = Summary {

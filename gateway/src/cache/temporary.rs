@@ -2,10 +2,10 @@
 //! cache, so that the code and pages for showtimes can serve both.
 
 use crate::common::error::ServiceError;
-use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
-    CreateShowtime, EventId, Millis, RoomRecord, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState,
-    Timestamp, TourId, VenueId, VenueRecord,
+    CreateShowtime, EventId, GetSeatMap, GetShowtime, GetTour, Millis, RoomRecord, ShowtimeId, ShowtimeRecord,
+    ShowtimeState, Timestamp, TourId, VenueId, VenueRecord,
 };
 
 /// How far ahead a rehearsal's show starts. Its queue tickets must outlast it.
@@ -23,7 +23,7 @@ pub(super) async fn read_round(
     tour: TourId,
     id: ShowtimeId,
 ) -> Result<Option<(ShowtimeRecord, VenueRecord)>, ServiceError> {
-    let Some(listing) = cluster.tour_listing(tour, Consistency::Linearizable).await? else { return Ok(None) };
+    let Some(listing) = cluster.read(GetTour(tour)).await? else { return Ok(None) };
     let Some((mut record, venue)) = read_from_group(cluster, id).await? else { return Ok(None) };
     record.event = listing.event;
     Ok(Some((record, venue)))
@@ -34,8 +34,7 @@ pub(super) async fn read_from_group(
     cluster: &ClusterCalls,
     id: ShowtimeId,
 ) -> Result<Option<(ShowtimeRecord, VenueRecord)>, ServiceError> {
-    let pick = |answer| if let ShardAnswer::Showtime(view) = answer { view } else { None };
-    let Some((view, _)) = cluster.find_in_shard(id.group(), &ShardQuery::Showtime(id), 0, pick).await? else {
+    let Some(view) = cluster.find(GetShowtime(id), 0).await? else {
         return Ok(None);
     };
     let starts_at = view.updated_at + REHEARSAL_STARTS_IN;
@@ -43,9 +42,7 @@ pub(super) async fn read_from_group(
         let round = CreateShowtime::without_seats(id, view.organisation, view.sale, [0; 32]);
         return Ok(Some(placeholders(round, "", starts_at)));
     }
-    let pick = |answer| if let ShardAnswer::SeatMap(map) = answer { map } else { None };
-    let found = cluster.find_in_shard(id.group(), &ShardQuery::SeatMap(id), 0, pick).await?;
-    Ok(found.map(|(seat_map, _)| {
+    Ok(cluster.find(GetSeatMap(id), 0).await?.map(|seat_map| {
         let prices = view.availability.iter().map(|category| category.price).collect();
         let organisation = view.organisation;
         let sale = view.sale;

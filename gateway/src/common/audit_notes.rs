@@ -6,7 +6,7 @@
 use super::effects::{self, Effects};
 use std::fmt::Display;
 use vestibule_cluster::ClusterCalls;
-use vestibule_engine::{Currency, Money, OrderView, Timestamp};
+use vestibule_engine::{Currency, GetRefundReaching, Money, OrderView, Timestamp};
 
 const PREFIX: char = '@';
 /// The engine's limit on a subject, in bytes. The label is last, so that only it is cut.
@@ -135,7 +135,7 @@ pub(crate) async fn refund(cluster: &ClusterCalls, before: &OrderView, after: &O
     if more <= 0 {
         return;
     }
-    let own = cluster.refund_reaching(after.order, returned(after)).await.ok().flatten();
+    let own = cluster.read(GetRefundReaching { order: after.order, total: returned(after) }).await.ok().flatten();
     if let Some(own) = own.filter(|own| own.amount > 0) {
         amount("refund", own);
     }

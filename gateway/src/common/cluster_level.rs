@@ -3,7 +3,7 @@
 use super::error::ServiceError;
 use std::sync::atomic::{AtomicU32, Ordering};
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{LEVEL_MAX, LEVEL_SERVED_MIN, Level};
+use vestibule_engine::{GetLevel, LEVEL_MAX, LEVEL_SERVED_MIN, Level};
 
 /// The gateway's only source for the directory's level. A level never decreases, so the highest one seen is cached.
 ///
@@ -52,12 +52,17 @@ impl ClusterLevel {
         Ok(self.is_known_to_support(feature))
     }
 
+    /// Whether the cluster is known to have reached this program's highest level. It then refuses older nodes.
+    pub(crate) fn is_newest(&self) -> bool {
+        self.known.load(Ordering::Relaxed) >= LEVEL_MAX
+    }
+
     /// Asks the directory, unless the cluster has already reached this program's highest level.
     pub(crate) async fn refresh(&self) -> Result<(), ServiceError> {
-        if self.known.load(Ordering::Relaxed) >= LEVEL_MAX {
+        if self.is_newest() {
             return Ok(());
         }
-        self.known.fetch_max(self.cluster.level(Consistency::AppliedMin(0)).await?, Ordering::Relaxed);
+        self.known.fetch_max(self.cluster.ask(GetLevel, Consistency::AppliedMin(0)).await?, Ordering::Relaxed);
         Ok(())
     }
 }

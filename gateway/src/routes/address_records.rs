@@ -17,6 +17,7 @@ use vestibule_api::bodies::address_records::AddressRecordsBody;
 use vestibule_api::bodies::address_records::{ConsentBody, PersonExportBody};
 use vestibule_api::bodies::receipts::BillingAddressBody;
 use vestibule_api::bodies::waitlist::WaitlistEntryBody;
+use vestibule_engine::order_part;
 use vestibule_notifications::links::order_number;
 
 /// `GET /address-records?email=`
@@ -54,12 +55,13 @@ pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -
         let day = time_zones::day(it.showtime.starts_at(), &time_zones::named(event.zone(it.showtime.info.venue)));
         summary.push(format!("{}: {}, {day}", order_number(it.order.order), event.event.details.title));
     }
+    let accounts = app.ctx.read_orders(ids, order_part::Account).await?;
     let body = PersonExportBody::new(
         email.trim().to_owned(),
         summary,
         shop_order_bodies(app, &orders).await?,
         addresses.map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
-        app.ctx.order_accounts(ids).await?.into_values().filter_map(ConsentBody::of).collect(),
+        accounts.into_values().filter_map(|it| ConsentBody::of(*it)).collect(),
         records_body(&records),
     );
     // People read this file, so it is indented.

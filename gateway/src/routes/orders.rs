@@ -23,7 +23,7 @@ use vestibule_api::bodies::quotes::{QuoteBody, QuoteInput};
 use vestibule_api::bodies::seating::{PlacesBody, SeatBody};
 use vestibule_api::bodies::shop_orders::{NewOrderInput, ShopOrderBody};
 use vestibule_api::time::Time;
-use vestibule_engine::{CategoryId, HoldId, OrderId, OrderLines, PassTransfer, ShopData};
+use vestibule_engine::{CategoryId, HoldId, OrderId, OrderLines, PassTransfer, ShopData, order_part};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 
 /// `POST /orders`
@@ -89,8 +89,8 @@ pub(super) async fn show(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let value = app.checkout.get_order(caller, id).await?;
-    let data = app.ctx.get_shop_data(vec![id]).await?.remove(&id).unwrap_or_default();
-    let lines = app.ctx.priced_lines_of(&value).await?;
+    let (data, priced) = app.ctx.read_order(id, (order_part::Shop, order_part::PricedLines)).await?;
+    let lines = value.resolve_prices(priced).await;
     json(StatusCode::OK, &ShopOrderBody::new(priced_order_body(&value, lines.as_ref()), value.order.user, data))
 }
 
@@ -257,13 +257,13 @@ fn priced_order_body(
     body
 }
 
-/// Describes orders with what shops have attached to them, which takes one query per group.
+/// Describes orders with what shops have attached to them.
 pub(super) async fn shop_order_bodies(
     app: &AppState,
     orders: &[OrderWithShowtime],
 ) -> Result<Vec<ShopOrderBody>, ServiceError> {
     let ids = orders.iter().map(|loaded| loaded.order.order).collect();
-    order_bodies_with(app, orders, app.ctx.get_shop_data(ids).await?).await
+    order_bodies_with(app, orders, app.ctx.read_orders(ids, order_part::Shop).await?).await
 }
 
 /// Describes orders with this data of shops.

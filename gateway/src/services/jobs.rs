@@ -18,7 +18,7 @@ use tokio::sync::{Mutex, OwnedMutexGuard, mpsc};
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, Erasure, Job, OrganisationId, ShowtimeId, StaffAnswer, StaffQuery, Timestamp,
+    Erasure, GetErasures, GetJobsFrom, GetOrganisations, GetShowtimeRecord, Job, OrganisationId, ShowtimeId, Timestamp,
 };
 
 /// The pause between two rounds. A job is left to its request for one round.
@@ -124,16 +124,13 @@ impl JobService {
 
     /// The title of a job's first showtime, which may not be on sale yet.
     pub(crate) async fn title_of(&self, job: &UnfinishedJob) -> Option<String> {
-        let record = self.ctx.cluster.showtime_record(*job.showtimes.first()?).await.ok()??;
+        let record = self.ctx.cluster.read(GetShowtimeRecord(*job.showtimes.first()?)).await.ok()??;
         Some(self.ctx.find_event(record.event, Consistency::AppliedMin(0)).await.ok()??.details.title)
     }
 
     /// The oldest page of unfinished erasures.
     async fn pending_erasures(&self, consistency: Consistency) -> Result<Vec<(Timestamp, Erasure)>, CallError> {
-        match self.ctx.cluster.ask_staff(StaffQuery::Erasures(None, true), consistency).await? {
-            StaffAnswer::Erasures(page) => Ok(page),
-            _ => Err(CallError::Bug("unexpected response to the query for erasures".to_owned())),
-        }
+        self.ctx.cluster.ask(GetErasures(None, true), consistency).await
     }
 
     /// Never returns.
@@ -168,7 +165,7 @@ impl JobService {
             erasures.into_iter().map(|(at, it)| ((at, Work::Erasure(it)), ROUND_INTERVAL)).collect();
         let mut next = Some(0);
         while let Some(from) = next.filter(|_| found.len() < JOBS_PER_ROUND_MAX) {
-            let jobs = self.ctx.cluster.jobs_from(OrganisationId(from), Consistency::AppliedMin(0)).await?;
+            let jobs = self.ctx.cluster.ask(GetJobsFrom(OrganisationId(from)), Consistency::AppliedMin(0)).await?;
             next = jobs.last().and_then(|job| job.organisation.0.checked_add(1));
             for change in Change::group(jobs) {
                 let Some(job) = change.jobs.first() else { continue };
@@ -271,8 +268,7 @@ impl JobService {
         loop {
             tokio::time::sleep(SETTINGS_INTERVAL).await;
             if unchecked.is_empty()
-                && let Ok(DirectoryAnswer::Organisations(all)) =
-                    self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::AppliedMin(0)).await
+                && let Ok(all) = self.ctx.cluster.ask(GetOrganisations, Consistency::AppliedMin(0)).await
             {
                 unchecked.extend(all.into_iter().map(|record| record.organisation));
             }

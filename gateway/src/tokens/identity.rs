@@ -13,8 +13,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Millis, RequestId, Role, RotateKeys, StaffAnswer, StaffCommand, StaffQuery, Timestamp, TokenKey, UserId, codec,
-    fingerprint,
+    GetOperatorKey, Millis, RequestId, Role, RotateKeys, StaffCommand, Timestamp, TokenKey, UserId, codec, fingerprint,
 };
 
 impl Tokens {
@@ -71,10 +70,7 @@ impl Tokens {
 
     /// Returns the private operator key, creating it if needed.
     pub(crate) async fn operator_key(self: &Arc<Self>) -> Result<TokenKey, ServiceError> {
-        let read = async || match self.cluster.ask_staff(StaffQuery::OperatorKey, Consistency::Linearizable).await? {
-            StaffAnswer::OperatorKey(key) => Ok::<_, ServiceError>(key),
-            _ => Ok(None),
-        };
+        let read = || self.cluster.read(GetOperatorKey);
         if let Some(key) = read().await? {
             return Ok(key);
         }

@@ -22,8 +22,8 @@ use vestibule_api::hex::hex;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryCommand, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome, PutTokenKeys, RequestId, Role,
-    ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId, TicketNumber, Timestamp, UserId,
+    DirectoryCommand, GetChannels, GetKeySet, GetSchedule, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome,
+    PutTokenKeys, RequestId, Role, ShowtimeId, StaffCommand, TicketId, TicketNumber, Timestamp, UserId,
 };
 
 /// How long a ticket token is valid after the beginning of the show, in seconds.
@@ -144,10 +144,7 @@ impl Tokens {
     }
 
     pub(super) async fn fetch_key_set(&self, consistency: Consistency) -> Result<KeySet, ServiceError> {
-        match self.cluster.ask_staff(StaffQuery::Keys, consistency).await? {
-            StaffAnswer::Keys(set) => Ok(*set),
-            _ => Err(ServiceError::internal("unexpected response to the query for the keys")),
-        }
+        Ok(*self.cluster.ask(GetKeySet, consistency).await?)
     }
 
     async fn read(&self, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, ServiceError> {
@@ -241,7 +238,7 @@ impl Tokens {
         let (Grant::Ticket { showtime, .. } | Grant::DeviceLink { showtime, .. }) = verified.caller.grant else {
             return Ok(None);
         };
-        let schedule = self.cluster.showtime_schedule(showtime, Consistency::AppliedMin(0)).await?;
+        let schedule = self.cluster.ask(GetSchedule(showtime), Consistency::AppliedMin(0)).await?;
         let moved = schedule.filter(|schedule| schedule.moved.is_some());
         let ends = moved.map(|schedule| (schedule.starts_at.0 / 1_000).saturating_add(AFTER_SHOW_SECS));
         Ok(ends.filter(|ends| *ends > self.now_secs()).map(|expires_at| Verified { expires_at, ..verified }))
@@ -390,12 +387,12 @@ impl Tokens {
     ) -> Result<Option<(String, Timestamp)>, ServiceError> {
         let ring = self.ring().await?;
         let verified = match ring.verify_channel_code(showtime.0, code) {
-            Some(signed) => signed.resolve(showtime, self.cluster.channels(showtime.0).await?),
+            Some(signed) => signed.resolve(showtime, self.cluster.read(GetChannels(showtime.0)).await?),
             None => ring.verify_named_code(showtime, code),
         };
         let Some((channel, mut until)) = verified else { return Ok(None) };
         if until <= self.clock.now()
-            && let Some(schedule) = self.cluster.showtime_schedule(showtime.0, Consistency::AppliedMin(0)).await?
+            && let Some(schedule) = self.cluster.ask(GetSchedule(showtime.0), Consistency::AppliedMin(0)).await?
             && let Some(moved) = &schedule.moved
             && [moved.from, moved.before].iter().any(|start| start.0.abs_diff(until.0) < 60_000)
         {

@@ -7,8 +7,8 @@ use crate::error::ComposeError;
 use crate::links::received_pass_path;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccountNotice, ERASED_ADDRESS, OrderState, SecurityChange, ShowtimeId, TicketRef, UserId, canonical_email,
-    is_same_email,
+    AccountNotice, ERASED_ADDRESS, GetAddressee, OrderState, SecurityChange, ShowtimeId, TicketRef, UserId,
+    canonical_email, is_same_email, order_part,
 };
 use vestibule_web::views::Moment;
 use vestibule_web::{Language, Words};
@@ -74,14 +74,14 @@ impl Composer {
             let keys = self.reader().keys().await?;
             match *ticket {
                 TicketRef::Order(id) => {
-                    let Some(buyer) = self.cluster().addressee(id).await? else { continue };
+                    let Some(buyer) = self.cluster().read(GetAddressee(id)).await? else { continue };
                     let path = format!("/t/{}", keys.1.code(id, buyer.link));
                     let order = buyer.bought.order;
                     let is_unpaid = order.state == OrderState::PendingPayment;
                     links.push(TicketLink { email: order.email, showtime: order.showtime, path, is_unpaid });
                 }
                 TicketRef::Transfer(id, number) => {
-                    let Some(lines) = self.cluster().order_lines(id).await? else { continue };
+                    let Some(lines) = self.cluster().order(id, order_part::Lines).await? else { continue };
                     let Some(transfer) = lines.transfers.get(number as usize) else { continue };
                     let path = received_pass_path(id, transfer.line_id, &keys.1.transfer_token(id, transfer));
                     let email = transfer.email.clone();

@@ -13,8 +13,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AccountChange, AccountMail, Actor, AddressKey, IdentityCommand, Invitation, OrganisationId, Outcome, Profile,
-    Purpose, StaffCommand, TeamChange, UserId, fingerprint,
+    AccountChange, AccountMail, Actor, AddressKey, GetTeam, IdentityCommand, Invitation, OrganisationId, Outcome,
+    Profile, Purpose, StaffCommand, TeamChange, UserId, fingerprint,
 };
 use vestibule_web::views::{EmailView, Moment};
 use vestibule_web::{Language, Words};
@@ -114,7 +114,8 @@ impl Composer {
 
     /// Returns the invitation if it is still pending.
     pub async fn invitation(&self, organisation: OrganisationId, id: u64) -> Result<Option<Invitation>, ComposeError> {
-        Ok(self.cluster().team(organisation).await?.invitations.remove(&id).filter(|it| self.now() < it.ends_at))
+        let mut team = self.cluster().read(GetTeam(organisation)).await?;
+        Ok(team.invitations.remove(&id).filter(|it| self.now() < it.ends_at))
     }
 
     /// Composes the email for a pending invitation. Each call generates a new link.

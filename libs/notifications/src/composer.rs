@@ -12,10 +12,10 @@ use crate::passes::order_lines;
 use crate::reader::CachedReader;
 use crate::webhook_endpoint::{DisabledReason, endpoint_name};
 use std::sync::Arc;
-use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
-    BoughtView, Contact, Event, EventRecord, LanguageCode, OrderId, OrderState, OrganisationId, RelayJob, RequestId,
-    ShowtimeId, TicketId, Timestamp, canonical_email,
+    BoughtView, Contact, Event, EventRecord, GetContact, LanguageCode, OrderId, OrderState, OrganisationId, RelayJob,
+    RequestId, ShowtimeId, TicketId, Timestamp, canonical_email,
 };
 use vestibule_web::Language;
 
@@ -154,7 +154,9 @@ impl Composer {
         &self,
         id: TicketId,
     ) -> Result<Option<(TurnNotification, Timestamp)>, ComposeError> {
-        let Some((ticket, contact)) = self.cluster().contact(id, Consistency::Linearizable).await?.map(|it| *it) else {
+        let Some((ticket, contact)) =
+            self.cluster().read(GetContact { showtime: id.showtime, number: id.number }).await?.map(|it| *it)
+        else {
             return Ok(None);
         };
         let Some(claim_by) = ticket.claim_by else { return Ok(None) };

@@ -10,9 +10,9 @@ use crate::organisation::bank_details;
 use crate::passes::{RETURN_REASON, order_lines};
 use crate::reader::ShowtimeSeats;
 use vestibule_engine::{
-    Addressee, BY_CASH, BY_TERMINAL, BY_TRANSFER, CounterEntryKind, Event, EventRecord, Money, News, OrderChanged,
-    OrderId, OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction,
-    TransactionKind, TransactionState,
+    Addressee, BY_CASH, BY_TERMINAL, BY_TRANSFER, CounterEntryKind, Event, EventRecord, GetAddressee, Money, News,
+    OrderChanged, OrderId, OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp,
+    Transaction, TransactionKind, TransactionState, order_part,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -28,7 +28,7 @@ impl Composer {
         if matches!(record.event, Event::WithdrawalNoted { .. } | Event::RefundNeedsAttention { .. }) {
             return self.about_payment_problem(id, &record.event).await;
         }
-        let Some(found) = self.cluster().addressee(id).await? else { return Ok(None) };
+        let Some(found) = self.cluster().read(GetAddressee(id)).await? else { return Ok(None) };
         let order = &found.bought.order;
         if matches!(record.event, Event::BuyerChanged { .. }) {
             return self.about_new_address(&found, record).await;
@@ -39,7 +39,10 @@ impl Composer {
             Event::TicketsRequested { .. }
             | Event::TicketsReleased { .. }
             | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => PaymentHistory::default(),
-            _ => self.cluster().order_payments(id).await?.map(|view| view.payment_history).unwrap_or_default(),
+            _ => {
+                let view = self.cluster().order(id, order_part::Payments).await?;
+                view.map(|view| view.payment_history).unwrap_or_default()
+            }
         };
         // Most unpaid orders and card refunds need no email, so return before loading more data.
         let has_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
@@ -84,7 +87,8 @@ impl Composer {
         Ok(match news {
             News::CalledOff => {
                 // Only the refund that the cancellation issued: earlier ones had their own emails, paid or not.
-                let mut notes = self.cluster().order_notes(order.order).await?.into_iter().rev();
+                let notes = self.cluster().order(order.order, order_part::Notes).await?.unwrap_or_default();
+                let mut notes = notes.into_iter().rev();
                 let issued = notes.find_map(|note| match note.change {
                     OrderChanged::Refunded { amount, .. } if note.at == facts.at => Some(amount),
                     _ => None,
@@ -115,8 +119,8 @@ impl Composer {
     async fn about_new_address(&self, found: &Addressee, record: &EventRecord) -> Result<Option<Email>, ComposeError> {
         let order = &found.bought.order;
         let was_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
-        let mut notes =
-            self.cluster().order_notes(order.order).await?.into_iter().filter(|note| was_paid && note.at == record.at);
+        let notes = self.cluster().order(order.order, order_part::Notes).await?.unwrap_or_default();
+        let mut notes = notes.into_iter().filter(|note| was_paid && note.at == record.at);
         let former =
             notes.find_map(|note| if let OrderChanged::Readdressed { from } = note.change { Some(from) } else { None });
         let Some(to) = former.filter(|it| it.contains('@')) else { return Ok(None) };

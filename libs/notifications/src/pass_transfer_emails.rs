@@ -8,8 +8,8 @@ use crate::error::ComposeError;
 use crate::links::{order_number, received_pass_path};
 use crate::notice::Notice;
 use vestibule_engine::{
-    Addressee, ERASED_ADDRESS, Event, LineState, News, OrderId, OrderLines, PassHolder, PassTransfer,
-    PassTransferState, canonical_email,
+    Addressee, ERASED_ADDRESS, Event, GetAddressee, LineState, News, OrderId, OrderLines, PassHolder, PassTransfer,
+    PassTransferState, canonical_email, order_part,
 };
 use vestibule_web::Language;
 
@@ -143,7 +143,8 @@ impl Composer {
     }
 
     async fn transfer_facts(&self, order: OrderId, number: u32) -> Result<Option<TransferFacts>, ComposeError> {
-        let found = self.cluster().addressee(order).await?.zip(self.cluster().order_lines(order).await?);
+        let found =
+            self.cluster().read(GetAddressee(order)).await?.zip(self.cluster().order(order, order_part::Lines).await?);
         let Some((buyer, lines)) = found else { return Ok(None) };
         Ok(lines.transfers.get(number as usize).cloned().map(|transfer| TransferFacts { buyer, lines, transfer }))
     }

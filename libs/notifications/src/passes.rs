@@ -11,8 +11,9 @@ use vestibule_api::pass_id::PassId;
 use vestibule_cluster::seams::IdSource;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
-    AreaId, BoughtView, DirectoryCommand, LineId, OrderId, OrderLine, OrderLines, OrderState, Outcome, PassHolder,
-    PassKey, PassTransfer, PassTransferState, Places, PutPassKeys, RequestId, SeatId, ShowtimeId, Timestamp,
+    AreaId, BoughtView, DirectoryCommand, GetPassKeys, LineId, OrderId, OrderLine, OrderLines, OrderState, Outcome,
+    PassHolder, PassKey, PassTransfer, PassTransferState, Places, PutPassKeys, RequestId, SeatId, ShowtimeId,
+    Timestamp, order_part,
 };
 
 /// The engine's reason for the refund of a return. Pages and emails replace it with a translation.
@@ -100,7 +101,7 @@ impl OrderPass {
 /// Returns an order's lines, and fails if there is no such order.
 pub async fn order_lines(cluster: &ClusterCalls, order: OrderId) -> Result<OrderLines, CallError> {
     let missing = CallError::Refused { refusal: vestibule_engine::Refusal::NoSuchOrder, replayed: false };
-    Ok(*cluster.order_lines(order).await?.ok_or(missing)?)
+    Ok(*cluster.order(order, order_part::Lines).await?.ok_or(missing)?)
 }
 
 /// The private pass keys of the cluster.
@@ -197,7 +198,7 @@ pub async fn stored_pass_keys(
     now: Timestamp,
 ) -> Result<Vec<PassKey>, ComposeError> {
     for consistency in [Consistency::AppliedMin(0), Consistency::Linearizable] {
-        let keys = cluster.pass_keys(consistency).await?;
+        let keys = cluster.ask(GetPassKeys, consistency).await?;
         if !keys.is_empty() {
             return Ok(keys);
         }

@@ -8,12 +8,12 @@ use crate::organisation::{LOGO_EVENT, LOGO_FIELD, OrganisationSettings};
 use crate::passes::{PassKeys, stored_pass_keys};
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::Consistency::Linearizable;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventId, GroupId, OrganisationId, Picture, Profile, ProfileOf, SeatIndex, SeatMap,
-    ShardAnswer, ShardQuery, ShowtimeId, ShowtimeSchedule, ShowtimeTerms,
+    EventId, GetEvent, GetMessages, GetOrganisation, GetOrganisations, GetPicture, GetPricingDetails, GetProfiles,
+    GetSchedule, GetSeatMap, GetSettings, GetShowtime, GetShowtimeRecord, GetTerms, GetTour, GroupId, InGroup,
+    OrganisationId, Picture, Profile, ProfileOf, SeatIndex, SeatMap, ShowtimeId, ShowtimeSchedule, ShowtimeTerms,
 };
 
 /// The cache TTL: the longest delay before a change becomes visible.
@@ -95,12 +95,7 @@ impl CachedReader {
 
     /// Returns the organisation that owns a showtime.
     pub async fn organisation_of(&self, id: ShowtimeId) -> Result<OrganisationId, CallError> {
-        let read = async {
-            match self.cluster.ask_shard(id.group(), &ShardQuery::Showtime(id), Linearizable).await?.0 {
-                ShardAnswer::Showtime(Some(view)) => Ok(view.organisation),
-                _ => Err(missing(id)),
-            }
-        };
+        let read = async { Ok(self.cluster.read(GetShowtime(id)).await?.ok_or_else(|| missing(id))?.organisation) };
         self.owners.get(id, Box::pin(read)).await
     }
 
@@ -108,31 +103,26 @@ impl CachedReader {
     pub async fn showtime_seats(&self, id: ShowtimeId) -> Result<Arc<ShowtimeSeats>, CallError> {
         let read = async {
             let organisation = self.organisation_of(id).await?;
-            match self.cluster.ask_shard(id.group(), &ShardQuery::SeatMap(id), Linearizable).await?.0 {
-                ShardAnswer::SeatMap(Some(map)) => {
-                    Ok(Arc::new(ShowtimeSeats { organisation, index: SeatIndex::new(&map), map }))
-                }
-                _ => Err(missing(id)),
-            }
+            let map = self.cluster.read(GetSeatMap(id)).await?.ok_or_else(|| missing(id))?;
+            Ok(Arc::new(ShowtimeSeats { organisation, index: SeatIndex::new(&map), map }))
         };
-        let version = async { Ok(self.cluster.pricing_details(id).await?.options.corrected_version) };
+        let version = async { Ok(self.cluster.read(GetPricingDetails(id)).await?.options.corrected_version) };
         self.seat_maps.get((id, self.corrections.get(id, Box::pin(version)).await?), Box::pin(read)).await
     }
 
     /// Whether a message also goes to people who have unsubscribed.
     pub(crate) async fn is_essential(&self, id: ShowtimeId, index: u32) -> Result<bool, CallError> {
-        let read = async { Ok(self.cluster.pricing_details(id).await?.options.essential_messages.contains(&index)) };
+        let read =
+            async { Ok(self.cluster.read(GetPricingDetails(id)).await?.options.essential_messages.contains(&index)) };
         self.essential.get((id, index), Box::pin(read)).await
     }
 
     /// Returns an organisation's settings, up to a second stale, or more while the directory is unavailable.
     pub async fn organisation(&self, id: OrganisationId) -> Result<Arc<OrganisationSettings>, CallError> {
         let read = async {
-            let answer = self.cluster.ask_directory(&DirectoryQuery::Organisation(id), Linearizable).await?;
-            let DirectoryAnswer::Organisation(Some(record)) = answer else { return Err(missing(id)) };
-            let profile =
-                self.cluster.profiles(vec![ProfileOf::Organisation(id)], Linearizable).await?.into_values().next();
-            let settings = self.cluster.settings(id).await?;
+            let record = self.cluster.read(GetOrganisation(id)).await?.ok_or_else(|| missing(id))?;
+            let profile = self.cluster.read(GetProfiles(vec![ProfileOf::Organisation(id)])).await?.into_values().next();
+            let settings = self.cluster.read(GetSettings(id)).await?;
             let mut organisation = OrganisationSettings::new(id, record.name, profile.unwrap_or_default(), &settings);
             organisation.logo = self.picture(id, LOGO_EVENT, organisation.text(LOGO_FIELD)).await;
             Ok(Arc::new(organisation))
@@ -149,8 +139,8 @@ impl CachedReader {
     /// Returns the site's only organisation, or `None` if it has several.
     pub(crate) async fn sole_organisation(&self) -> Result<Option<Arc<OrganisationSettings>>, CallError> {
         let read = async {
-            match self.cluster.ask_directory(&DirectoryQuery::Organisations, Linearizable).await? {
-                DirectoryAnswer::Organisations(all) if all.len() == 1 => Ok(all.first().map(|it| it.organisation)),
+            match &self.cluster.read(GetOrganisations).await?[..] {
+                [only] => Ok(Some(only.organisation)),
                 _ => Ok(None),
             }
         };
@@ -166,7 +156,11 @@ impl CachedReader {
         let name = name?;
         let group = GroupId(name.split_once('-')?.0.parse().ok()?);
         let read = async {
-            let answer = tokio::time::timeout(PICTURE_TIMEOUT, self.cluster.picture(group, organisation, event)).await;
+            let answer = tokio::time::timeout(
+                PICTURE_TIMEOUT,
+                self.cluster.read(InGroup(group, GetPicture(organisation, event))),
+            )
+            .await;
             answer.map_err(|_| missing("a picture"))?
         };
         self.pictures.get((organisation, event, name.to_owned()), Box::pin(read)).await.ok().flatten()
@@ -175,7 +169,7 @@ impl CachedReader {
     /// The first date whose seats a queue sells, and whether there are others.
     pub(crate) async fn first_date_of(&self, queue: ShowtimeId) -> Result<(ShowtimeId, bool), CallError> {
         let Some(tour) = queue.tour() else { return Ok((queue, false)) };
-        let listing = self.cluster.tour_listing(tour, Linearizable).await?.ok_or_else(|| missing(tour))?;
+        let listing = self.cluster.read(GetTour(tour)).await?.ok_or_else(|| missing(tour))?;
         let mut dates = listing.dates.iter().filter(|date| date.state == vestibule_engine::ShowtimeState::Active);
         let first = dates.next().or(listing.dates.first()).ok_or_else(|| missing("a date of the tour"))?;
         Ok((first.showtime, dates.next().is_some()))
@@ -183,20 +177,18 @@ impl CachedReader {
 
     pub(crate) async fn showtime_info(&self, id: ShowtimeId) -> Result<Arc<ShowtimeInfo>, CallError> {
         let read = async {
-            let answer = self.cluster.ask_directory(&DirectoryQuery::Showtime(id), Linearizable).await?;
-            let DirectoryAnswer::Showtime(Some(record)) = answer else { return Err(missing(id)) };
-            let answer = self.cluster.ask_directory(&DirectoryQuery::Event(record.event), Linearizable).await?;
-            let DirectoryAnswer::Event(Some(entry)) = answer else { return Err(missing(record.event)) };
-            let schedule = *self.cluster.showtime_schedule(id, Linearizable).await?.ok_or_else(|| missing(id))?;
-            let terms = *self.cluster.showtime_terms(id, Linearizable).await?.ok_or_else(|| missing(id))?;
+            let record = self.cluster.read(GetShowtimeRecord(id)).await?.ok_or_else(|| missing(id))?;
+            let entry = self.cluster.read(GetEvent(record.event)).await?.ok_or_else(|| missing(record.event))?;
+            let schedule = *self.cluster.read(GetSchedule(id)).await?.ok_or_else(|| missing(id))?;
+            let terms = *self.cluster.read(GetTerms(id)).await?.ok_or_else(|| missing(id))?;
             let wanted = [ProfileOf::Event(record.event), ProfileOf::Venue(record.venue)];
-            let mut profiles = self.cluster.profiles(wanted.to_vec(), Linearizable).await?;
+            let mut profiles = self.cluster.read(GetProfiles(wanted.to_vec())).await?;
             let [event, venue] = wanted.map(|of| profiles.remove(&of).unwrap_or_default());
             let artwork =
                 self.picture(entry.organisation, record.event, event.get("picture").map(String::as_str)).await;
             Ok(Arc::new(ShowtimeInfo {
                 title: entry.details.title,
-                options: self.cluster.pricing_details(id).await?.options,
+                options: self.cluster.read(GetPricingDetails(id)).await?.options,
                 schedule,
                 terms,
                 version: record.version,
@@ -216,8 +208,8 @@ impl CachedReader {
     /// A message to the ticket holders of a showtime.
     pub(crate) async fn message(&self, id: ShowtimeId, index: u32) -> Result<Arc<EmailTemplate>, CallError> {
         let read = async {
-            let found =
-                self.cluster.messages(id).await?.into_iter().nth(index as usize).ok_or_else(|| missing("a message"))?;
+            let messages = self.cluster.read(GetMessages(id)).await?;
+            let found = messages.into_iter().nth(index as usize).ok_or_else(|| missing("a message"))?;
             Ok(Arc::new(EmailTemplate { subject: found.subject, text: found.text }))
         };
         self.messages.get((id, index), Box::pin(read)).await

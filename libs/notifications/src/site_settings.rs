@@ -4,14 +4,14 @@ use crate::setting::put_setting_command;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use vestibule_cluster::{CallError, ClusterCalls};
-use vestibule_engine::{OrganisationId, RequestId};
+use vestibule_engine::{GetSettings, OrganisationId, RequestId};
 
 /// How many emails a minute the relays may send. It is absent if they have no limit.
 pub const MAIL_PER_MINUTE: &str = "mail-per-minute";
 
 /// Reads a setting.
 pub async fn read<T: DeserializeOwned>(cluster: &ClusterCalls, name: &str) -> Result<Option<T>, CallError> {
-    let stored = cluster.settings(OrganisationId::SITE).await?.remove(name);
+    let stored = cluster.read(GetSettings(OrganisationId::SITE)).await?.remove(name);
     Ok(stored.and_then(|setting| serde_json::from_str(&setting.value.0).ok()))
 }
 

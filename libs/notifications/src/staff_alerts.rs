@@ -6,9 +6,9 @@ use crate::email::Email;
 use crate::error::ComposeError;
 use crate::links::order_number;
 use crate::organisation::OrganisationSettings;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryQuery, Event, KeyOwner, MemberRole, OrderId, OrganisationId, RoomId, TransactionKind, TransactionState,
+    Event, GetKeyOwners, GetRooms, GetTeam, KeyOwner, MemberRole, OrderId, OrganisationId, RoomId, TransactionKind,
+    TransactionState, order_part,
 };
 use vestibule_web::Language;
 
@@ -19,7 +19,7 @@ impl Composer {
         id: OrderId,
         event: &Event,
     ) -> Result<Option<Email>, ComposeError> {
-        let Some(view) = self.cluster().order_payments(id).await? else { return Ok(None) };
+        let Some(view) = self.cluster().order(id, order_part::Payments).await? else { return Ok(None) };
         let (text, amount, reason) = match *event {
             Event::WithdrawalNoted { kind: TransactionKind::Dispute, state, amount, .. } => match state {
                 TransactionState::Ended => ("email-dispute-won", amount, ""),
@@ -53,7 +53,7 @@ impl Composer {
         let to = match organisation.text("email") {
             Some(address) => Some(address.to_owned()),
             None => {
-                let members = self.cluster().team(organisation.id).await?.members.into_values();
+                let members = self.cluster().read(GetTeam(organisation.id)).await?.members.into_values();
                 members.filter(|it| it.rank == MemberRole::Admin).min_by_key(|it| it.since).map(|it| it.email)
             }
         };
@@ -65,15 +65,15 @@ impl Composer {
         &self,
         organisation: OrganisationId,
     ) -> Result<Vec<(u64, String)>, vestibule_cluster::CallError> {
-        let members = self.cluster().team(organisation).await?.members.into_iter();
+        let members = self.cluster().read(GetTeam(organisation)).await?.members.into_iter();
         Ok(members.filter(|(_, it)| it.rank == MemberRole::Admin).map(|(user, it)| (user.0 as u64, it.email)).collect())
     }
 
     /// Asks one of the [admins](Self::admins) to review the API keys that have lost their owner, if any are left.
     pub async fn about_key_review(&self, id: OrganisationId, admin: u64) -> Result<Option<Email>, ComposeError> {
         let Some((_, to)) = self.admins(id).await?.into_iter().find(|it| it.0 == admin) else { return Ok(None) };
-        let owners = self.cluster().key_owners(id).await?;
-        let mut keys = self.cluster().team(id).await?.keys;
+        let owners = self.cluster().read(GetKeyOwners(id)).await?;
+        let mut keys = self.cluster().read(GetTeam(id)).await?.keys;
         keys.retain(|id, key| {
             self.now() < key.ends_at && matches!(owners.get(id), Some(KeyOwner::Unknown | KeyOwner::Former))
         });
@@ -95,7 +95,7 @@ impl Composer {
         admin: u64,
     ) -> Result<Option<Email>, ComposeError> {
         let Some((_, to)) = self.admins(id).await?.into_iter().find(|it| it.0 == admin) else { return Ok(None) };
-        let rooms = self.cluster().rooms(&DirectoryQuery::Rooms(id), Consistency::Linearizable).await?;
+        let rooms = self.cluster().read(GetRooms(id)).await?;
         let Some(record) = rooms.into_iter().find(|it| it.room == room) else { return Ok(None) };
         let organisation = self.reader().organisation(id).await?;
         let values = [("room", &*record.settings.name)];

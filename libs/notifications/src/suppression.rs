@@ -9,7 +9,10 @@ use crate::email::{Email, EmailReason};
 use crate::error::ComposeError;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{AddressKey, Event, ExactAddress, News, ShowtimeId, StaffCommand, Suppression, canonical_email};
+use vestibule_engine::{
+    AddressKey, Event, ExactAddress, GetAddressee, IsSuppressed, News, ShowtimeId, StaffCommand, Suppression,
+    canonical_email,
+};
 
 /// Whether a recipient can opt out of the email about this event.
 fn is_optional(event: &Event) -> bool {
@@ -90,7 +93,7 @@ impl Composer {
         Ok(match keys.1.order_of_tag(tag) {
             Some(order) => self
                 .cluster()
-                .addressee(order)
+                .read(GetAddressee(order))
                 .await?
                 .is_some_and(|it| ExactAddress::of(&it.bought.order.email) == address),
             None => verify_slices_are_equal(keys.1.address_tag(address).as_bytes(), tag.as_bytes()).is_ok(),
@@ -98,6 +101,6 @@ impl Composer {
     }
 
     async fn is_listed(&self, entry: Suppression) -> bool {
-        self.cluster().is_suppressed(entry, Consistency::AppliedMin(0)).await.unwrap_or(false)
+        self.cluster().ask(IsSuppressed(entry), Consistency::AppliedMin(0)).await.unwrap_or(false)
     }
 }

@@ -5,17 +5,17 @@ use crate::composer::{Composer, TurnNotification, language_of, link_for_sms};
 use crate::email::{Email, blank_view};
 use crate::error::ComposeError;
 use crate::waitlist_offer::SHORT_TITLE_LEN;
-use vestibule_engine::{Event, EventRecord, News};
+use vestibule_engine::{Event, EventRecord, GetBuyerContact, GetWaitlistEntry, News};
 use vestibule_web::views::EmailView;
 
 impl Composer {
     /// Composes the notification for an [`Event::WaitlistInformed`], unless its buyer has left or was erased.
     pub async fn waitlist_news(&self, record: &EventRecord) -> Result<Option<TurnNotification>, ComposeError> {
         let Some(showtime) = record.showtime else { return Ok(None) };
-        let contact_of = async |entry| self.cluster().waitlist_entry(entry).await.map(|found| found?.0.contact);
+        let contact_of = async |entry| self.cluster().read(GetWaitlistEntry(entry)).await.map(|found| found?.contact);
         let (kind, contact) = match record.event {
             Event::WaitlistInformed { user, news: News::CalledOff, .. } => {
-                ("canceled", self.cluster().buyer_contact(showtime, user).await?)
+                ("canceled", self.cluster().read(GetBuyerContact(showtime, user)).await?)
             }
             Event::WaitlistInformed { entry, .. } => ("moved", contact_of(entry).await?),
             Event::WaitlistJoined { entry, .. } => ("joined", contact_of(entry).await?),

@@ -10,7 +10,7 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{HoldAnswer, HoldId, HoldView, LineId, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
+use vestibule_engine::{GetHold, GetWaitlistEntry, HoldAnswer, HoldId, HoldView, LineId, OfferId, ShowtimeId, UserId};
 use vestibule_web::views::EmailView;
 
 /// The length of the truncated HMAC, in bytes.
@@ -61,11 +61,12 @@ impl OfferLink {
 impl Composer {
     /// Composes the notification of a waitlist offer, if the offer still stands.
     pub async fn waitlist_offer(&self, id: OfferId) -> Result<Option<TurnNotification>, ComposeError> {
-        let Some((entry, index)) = self.cluster().waitlist_entry(id).await? else { return Ok(None) };
+        let (entry, position) =
+            self.cluster().ask_with_position(GetWaitlistEntry(id), Consistency::Linearizable).await?;
+        let Some(entry) = entry else { return Ok(None) };
         let Some((hold, contact)) = entry.view.hold.zip(entry.contact) else { return Ok(None) };
-        let query = ShardQuery::Hold(hold);
-        let (answer, _) = self.cluster().ask_shard(id.group(), &query, Consistency::AppliedMin(index)).await?;
-        let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(None) };
+        let answer = self.cluster().ask(GetHold(hold), Consistency::AppliedMin(position.index)).await?;
+        let HoldAnswer::Live(hold) = answer else { return Ok(None) };
 
         let reader = self.reader();
         let language = language_of(contact.language);
@@ -78,7 +79,8 @@ impl Composer {
             None => Some(seating.map.area(line_id.as_standing()?.0)?.category),
         };
         let places: Vec<_> = hold.places.line_ids().into_iter().filter_map(|it| Some((it, category_of(it)?))).collect();
-        let status = self.cluster().public_status(hold.showtime, self.now(), Consistency::AppliedMin(index)).await?;
+        let status =
+            self.cluster().public_status(hold.showtime, self.now(), Consistency::AppliedMin(position.index)).await?;
         let prices = status.map(|(status, _)| status.sale.prices).unwrap_or_default();
         let mut total = hold.total;
         if !prices.tiers.is_empty() {

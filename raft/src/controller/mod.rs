@@ -16,7 +16,7 @@ use crate::group::Group;
 use crate::group::Groups;
 use crate::group::leadership::LeadershipWatch;
 use crate::host::access_service::ControllerStatus;
-use crate::host::desired_placement::{query_local_directory, read_desired_placement, read_group_plan};
+use crate::host::desired_placement::{ask_local, read_desired_placement, read_group_plan};
 use crate::peers::Peers;
 use crate::seams::Clock;
 use crate::types::NodeId;
@@ -33,9 +33,9 @@ use unfinished::UnfinishedShowtimes;
 use vestibule_cluster::succession::inherit;
 use vestibule_cluster::{Cluster, GrpcCluster, Position, ProposeError};
 use vestibule_engine::{
-    ActivateShowtime, CreateShowtime, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId,
-    KeepAccessible, Level, NodeNumber, NodeState, Outcome, RaiseLevel, Reply, SetGroups, SetNodeState, SetPlacement,
-    Shard, ShardCommand, ShowtimeRecord, codec,
+    ActivateShowtime, CreateShowtime, Directory, DirectoryCommand, Envelope, GetProvisioning, GetScheduledHours,
+    GetVenueSeatMap, GroupId, KeepAccessible, Level, NodeNumber, NodeState, Outcome, RaiseLevel, Reply, SetGroups,
+    SetNodeState, SetPlacement, Shard, ShardCommand, ShowtimeRecord, codec,
 };
 use vestibule_proto::v1;
 use view::View;
@@ -314,9 +314,7 @@ impl Controller {
     /// Completes one partly created showtime: creates it in its group, then activates it in the directory. Handles only
     /// one per round, because a group may respond slowly. Returns whether a showtime was due.
     async fn finish_next_showtime(&mut self, directory: &Group, view: &View) -> bool {
-        let Some(DirectoryAnswer::Showtimes(records)) =
-            query_local_directory(&directory.state, &DirectoryQuery::Provisioning)
-        else {
+        let Some(records) = ask_local(&directory.state, GetProvisioning) else {
             return false;
         };
         let now = Instant::now();
@@ -333,8 +331,8 @@ impl Controller {
     async fn finish_showtime(&self, directory: &Group, record: ShowtimeRecord) {
         let showtime = record.showtime;
         let group = record.showtime.group();
-        let query = DirectoryQuery::SeatMap { venue: record.venue, version: record.seat_map_version };
-        let Some(DirectoryAnswer::SeatMap(Some(seat_map))) = query_local_directory(&directory.state, &query) else {
+        let query = GetVenueSeatMap { venue: record.venue, version: record.seat_map_version };
+        let Some(seat_map) = ask_local(&directory.state, query).flatten() else {
             tracing::error!(
                 event = "unfinished_showtime_without_map",
                 %showtime,
@@ -380,8 +378,7 @@ impl Controller {
         }
         // Set the accessible hours before the showtime is activated and anybody can buy.
         if matches!(&made, Ok((Reply { result: Ok(_), .. }, _)))
-            && let Some(DirectoryAnswer::AccessibleHours(Some(hours))) =
-                query_local_directory(&directory.state, &DirectoryQuery::AccessibleHours(showtime))
+            && let Some(hours) = ask_local(&directory.state, GetScheduledHours(showtime)).flatten()
         {
             let command = ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: Some(hours) });
             made = propose(Envelope { request: None, command }).await;

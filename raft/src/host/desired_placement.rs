@@ -4,8 +4,8 @@ use crate::state::GroupState;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryQuery, GroupId, GroupPlan, NodeNumber, NodeRecord, PlacementRecord,
-    StateMachine, codec,
+    GetGroupPlan, GetNodeNames, GetNodes, GetPlacements, GroupId, GroupPlan, NodeNumber, NodeRecord, PlacementRecord,
+    TypedQuery, WireQuery,
 };
 
 /// The directory's nodes and placements, as applied on this node.
@@ -15,19 +15,19 @@ pub(crate) struct DesiredPlacement {
     pub(crate) placements: BTreeMap<GroupId, PlacementRecord>,
 }
 
-/// Queries the directory, as applied on this node.
-pub(crate) fn query_local_directory(state: &GroupState, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
-    let (answer, _) = state.query(&codec::encode(query)).ok()?;
-    codec::decode::<<Directory as StateMachine>::Answer>(&answer).ok()
+/// Queries a group, as applied on this node. `None` if its state cannot be read.
+pub(crate) fn ask_local<Q: TypedQuery>(state: &GroupState, query: Q) -> Option<Q::Answer> {
+    let (answer, _) = state.query(&query.into_wire().encode()).ok()?;
+    Q::unpack(Q::Wire::decode_answer(&answer).ok()?).ok()
 }
 
 /// Reads nodes and placements from the directory, as applied on this node.
 pub(crate) fn read_desired_placement(state: &GroupState) -> DesiredPlacement {
     let mut desired = DesiredPlacement::default();
-    if let Some(DirectoryAnswer::Nodes(nodes)) = query_local_directory(state, &DirectoryQuery::Nodes) {
+    if let Some(nodes) = ask_local(state, GetNodes) {
         desired.nodes = nodes;
     }
-    if let Some(DirectoryAnswer::Placements(placements)) = query_local_directory(state, &DirectoryQuery::Placements) {
+    if let Some(placements) = ask_local(state, GetPlacements) {
         desired.placements = placements.into_iter().map(|placement| (placement.group, placement)).collect();
     }
     desired
@@ -35,18 +35,12 @@ pub(crate) fn read_desired_placement(state: &GroupState) -> DesiredPlacement {
 
 /// Reads the names of nodes from the local replica of the directory.
 pub(crate) fn read_node_names(state: &GroupState) -> BTreeMap<NodeId, String> {
-    match query_local_directory(state, &DirectoryQuery::NodeNames) {
-        Some(DirectoryAnswer::NodeNames(names)) => names.into_iter().map(|(node, name)| (node.0, name)).collect(),
-        _ => BTreeMap::new(),
-    }
+    ask_local(state, GetNodeNames).into_iter().flatten().map(|(node, name)| (node.0, name)).collect()
 }
 
 /// Reads the group plan from the local replica of the directory.
 pub(crate) fn read_group_plan(state: &GroupState) -> GroupPlan {
-    match query_local_directory(state, &DirectoryQuery::GroupPlan) {
-        Some(DirectoryAnswer::GroupPlan(plan)) => plan,
-        _ => GroupPlan::default(),
-    }
+    ask_local(state, GetGroupPlan).unwrap_or_default()
 }
 
 impl DesiredPlacement {

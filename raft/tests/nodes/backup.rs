@@ -8,7 +8,7 @@ use tokio::net::TcpListener;
 use tokio_stream::wrappers::TcpListenerStream;
 use vestibule_cluster::{Cluster, ClusterCalls, Consistency, GrpcCluster, Position};
 use vestibule_engine::{
-    AcknowledgeEvents, CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope,
+    AcknowledgeEvents, CreateOrganisation, Directory, DirectoryCommand, Envelope, GetOrganisations, GetRestoreStatus,
     GroupId, LEVEL_SERVED_MIN, RegisterSink, RequestId, Shard, ShardCommand, Timestamp, UserId,
 };
 use vestibule_raft::data::DataDir;
@@ -118,12 +118,7 @@ impl TestCluster {
 
     async fn organisations(&self) -> usize {
         let cluster: &dyn Cluster = &*self.cluster;
-        let query = DirectoryQuery::Organisations;
-        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
-        match asked.expect("an answer comes").0 {
-            DirectoryAnswer::Organisations(organisations) => organisations.len(),
-            other => panic!("{other:?} is no answer to that"),
-        }
+        cluster.ask(GetOrganisations, Consistency::Linearizable, TIMEOUT).await.expect("an answer comes").len()
     }
 
     fn digests(&self, group: GroupId) -> Vec<[u8; 32]> {
@@ -236,7 +231,7 @@ async fn restored_cluster_matches_backup() {
         let acked = calls.shard(group, RequestId(1), ack).await.expect("a reply comes");
         acked.result.expect("the restored shard has the sink");
     }
-    let status = calls.restore_status(Consistency::Linearizable).await.expect("an answer comes");
+    let status = calls.read(GetRestoreStatus).await.expect("an answer comes");
     assert!(status.is_some_and(|it| it.are_refunds_paused && it.is_email_paused), "{status:?}");
     for (node, _) in new.running.values() {
         for group in (0..=GROUPS).map(GroupId) {

@@ -8,17 +8,11 @@ use futures::{StreamExt, TryStreamExt};
 use std::sync::atomic::Ordering;
 use vestibule_cluster::{Cluster, Consistency, ProposeError};
 use vestibule_engine::{
-    CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, RequestId,
-    UserId,
+    CreateOrganisation, Directory, DirectoryCommand, Envelope, GetGroups, GroupId, RequestId, UserId,
 };
 
 async fn group_count(cluster: &dyn Cluster) -> usize {
-    let query =
-        cluster.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, Consistency::Linearizable, TIMEOUT);
-    match query.await.expect("an answer comes").0 {
-        DirectoryAnswer::Groups(groups) => groups.len(),
-        other => panic!("{other:?} is no answer to that"),
-    }
+    cluster.ask(GetGroups, Consistency::Linearizable, TIMEOUT).await.expect("an answer comes").len()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

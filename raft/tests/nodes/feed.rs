@@ -9,8 +9,8 @@ use tonic::Code;
 use tonic::transport::Endpoint;
 use vestibule_cluster::{Cluster, Consistency, WatchError, wire};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, Event, EventRecord, GroupId, LEVEL_MAX,
-    OrganisationId, SetLimits, codec,
+    Directory, DirectoryCommand, Envelope, Event, EventRecord, GetOrganisations, GroupId, LEVEL_MAX, OrganisationId,
+    SetLimits, codec,
 };
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_client::AccessClient;
@@ -126,11 +126,8 @@ async fn replica_removal_ends_watch_and_frees_replica() {
 }
 
 async fn organisations(cluster: &dyn Cluster, consistency: Consistency) -> BTreeSet<OrganisationId> {
-    let answer = cluster.query::<Directory>(GROUP, &DirectoryQuery::Organisations, consistency, TIMEOUT).await;
-    match answer.expect("an answer comes").0 {
-        DirectoryAnswer::Organisations(all) => all.iter().map(|record| record.organisation).collect(),
-        other => panic!("{other:?} is no answer to that"),
-    }
+    let all = cluster.ask(GetOrganisations, consistency, TIMEOUT).await.expect("an answer comes");
+    all.iter().map(|record| record.organisation).collect()
 }
 
 /// The number of organisations created in total.

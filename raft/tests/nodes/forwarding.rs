@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use tonic::transport::Channel;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Directory, DirectoryQuery, GroupId};
+use vestibule_engine::{DirectoryQuery, GroupId};
 use vestibule_raft::seams::{Connector, TcpConnector};
 
 /// Reaches every node but one.
@@ -34,7 +34,7 @@ async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
         let query = DirectoryQuery::Organisations;
         let asked = Consistency::Linearizable;
         let timeout = Duration::from_secs(5);
-        let answer = (&*client as &dyn Cluster).query::<Directory>(GroupId::DIRECTORY, &query, asked, timeout);
+        let answer = (&*client as &dyn Cluster).query(GroupId::DIRECTORY, &query, asked, timeout);
         answer.await.expect("the leader answers through another node");
     }
     assert!(begun.elapsed() < Duration::from_secs(10), "forwarding took {:?}", begun.elapsed());

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Directory, DirectoryQuery, GroupId};
+use vestibule_engine::{DirectoryQuery, GroupId};
 use vestibule_raft::node::Node;
 use vestibule_raft::seams::TcpConnector;
 
@@ -52,7 +52,7 @@ async fn replica_reads_are_not_older_than_leader_reads() {
     let reader: Arc<dyn Cluster> = GrpcCluster::new(addresses, Arc::new(TcpConnector));
     let query = DirectoryQuery::Groups;
     let ask = async |consistency| {
-        let asked = reader.query::<Directory>(GroupId::DIRECTORY, &query, consistency, TIMEOUT).await;
+        let asked = reader.query(GroupId::DIRECTORY, &query, consistency, TIMEOUT).await;
         asked.expect("the query is answered").1.index
     };
     ask(Consistency::AppliedMin(0)).await;
@@ -80,7 +80,7 @@ async fn leaderless_replica_stops_serving_reads() {
     let reader: Arc<dyn Cluster> = GrpcCluster::new([world.addresses[&1].clone()].into(), Arc::new(TcpConnector));
     let request = async || {
         let anywhere = Consistency::AppliedMin(0);
-        reader.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, anywhere, Duration::from_secs(1)).await
+        reader.query(GroupId::DIRECTORY, &DirectoryQuery::Groups, anywhere, Duration::from_secs(1)).await
     };
     eventually("the node answers", || async { request().await.ok().map(drop) }).await;
     world.stop(2).await;
@@ -116,7 +116,7 @@ async fn long_a_replica_that_catches_up_is_neither_read_from_nor_ready() {
         let reason = world.nodes[&away].node.metrics().not_ready();
         assert!(reason.is_some() || next(away) >= agreed, "the node is ready with {} of {agreed} entries", next(away));
         let timeout = Duration::from_millis(200);
-        let answer = reader.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, anywhere, timeout).await;
+        let answer = reader.query(GroupId::DIRECTORY, &DirectoryQuery::Groups, anywhere, timeout).await;
         let answered = answer.ok().map(|answer| answer.1.index + 1);
         assert!(answered.is_none_or(|next| next >= agreed), "{answered:?} of {agreed} entries are served");
         (answered.is_some() && reason.is_none()).then_some(())

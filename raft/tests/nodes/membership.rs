@@ -7,10 +7,9 @@ use std::time::Duration;
 use vestibule_cluster::admin::AdminError;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    CreateEvent, CreateOrganisation, CreateVenue, Currency, Directory, DirectoryAnswer, DirectoryCommand,
-    DirectoryQuery, Envelope, EventDetails, GroupId, Money, NodeNumber, NodeState, Outcome, Planned, RequestId, Sale,
-    ScheduleAccessible, ScheduleShowtime, SetPlacement, Shard, ShardAnswer, ShardQuery, ShowtimeState, Timestamp,
-    UserId, plan,
+    CreateEvent, CreateOrganisation, CreateVenue, Currency, Directory, DirectoryCommand, Envelope, EventDetails,
+    GetAccessibleHours, GetShowtimeRecord, GroupId, Money, NodeNumber, NodeState, Outcome, Planned, RequestId, Sale,
+    ScheduleAccessible, ScheduleShowtime, SetPlacement, ShowtimeState, Timestamp, UserId, plan,
 };
 
 /// The voters of a group, according to its leader.
@@ -387,20 +386,16 @@ async fn a_showtime_whose_gateway_died_is_finished() {
     // No gateway completes the showtime, so the controller must.
     eventually("the showtime is active", || async {
         let cluster: &dyn Cluster = &*cluster;
-        let query = DirectoryQuery::Showtime(showtime.showtime);
-        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
-        match asked.ok()?.0 {
-            DirectoryAnswer::Showtime(Some(found)) => (found.state == ShowtimeState::Active).then_some(()),
-            _ => None,
-        }
+        let query = GetShowtimeRecord(showtime.showtime);
+        let asked = cluster.ask(query, Consistency::Linearizable, TIMEOUT).await;
+        (asked.ok()??.state == ShowtimeState::Active).then_some(())
     })
     .await;
     // Its group has the setting too.
-    let of = showtime.showtime;
-    let asked = ShardQuery::AccessibleHours(showtime.showtime);
+    let asked = GetAccessibleHours(showtime.showtime);
     let cluster: &dyn Cluster = &*cluster;
-    let hours = cluster.query::<Shard>(of.group(), &asked, Consistency::Linearizable, TIMEOUT).await;
-    assert_eq!(hours.expect("an answer").0, ShardAnswer::AccessibleHours(Some(48)));
+    let hours = cluster.ask(asked, Consistency::Linearizable, TIMEOUT).await;
+    assert_eq!(hours.expect("an answer"), Some(48));
     tokio::time::timeout(Duration::from_secs(30), world.stop_all()).await.expect("the nodes stop in time");
 }
 

@@ -5,10 +5,10 @@ use std::sync::atomic::Ordering;
 use std::time::Instant;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster, ProposeError};
 use vestibule_engine::{
-    CreateEvent, CreateOrganisation, CreateVenue, Currency, Directory, DirectoryAnswer, DirectoryCommand,
-    DirectoryQuery, Envelope, EventDetails, EventId, GroupId, JoinQueue, Method, Money, OpenQueue, OrganisationId,
-    Outcome, Reply, RequestId, Sale, ScheduleShowtime, Shard, ShardCommand, ShowtimeId, ShowtimeRecord, ShowtimeState,
-    Timestamp, UserId, VenueId, plan,
+    CreateEvent, CreateOrganisation, CreateVenue, Currency, Directory, DirectoryCommand, Envelope, EventDetails,
+    EventId, GetShowtimeRecord, GroupId, JoinQueue, Method, Money, OpenQueue, OrganisationId, Outcome, Reply,
+    RequestId, Sale, ScheduleShowtime, Shard, ShardCommand, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp,
+    UserId, VenueId, plan,
 };
 
 const BY: UserId = UserId(7);
@@ -103,13 +103,10 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
 
     // A showtime that was accepted earlier is still finished.
     eventually("the showtime is active", || async {
-        let query = DirectoryQuery::Showtime(accepted.showtime);
+        let query = GetShowtimeRecord(accepted.showtime);
         let cluster: &dyn Cluster = &*cluster;
-        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
-        match asked.ok()?.0 {
-            DirectoryAnswer::Showtime(Some(found)) => (found.state == ShowtimeState::Active).then_some(()),
-            _ => None,
-        }
+        let asked = cluster.ask(query, Consistency::Linearizable, TIMEOUT).await;
+        (asked.ok()??.state == ShowtimeState::Active).then_some(())
     })
     .await;
 

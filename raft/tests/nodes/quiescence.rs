@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{Cluster, Consistency};
-use vestibule_engine::{Directory, DirectoryQuery, GroupId};
+use vestibule_engine::{DirectoryQuery, GroupId};
 
 /// The values of one metric on all running nodes, by node and group.
 fn metric_values(world: &TestCluster, name: &str) -> BTreeMap<(u64, u32), u64> {
@@ -55,7 +55,7 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     let cluster_of_all: &dyn Cluster = &*cluster;
     let question = DirectoryQuery::Groups;
     let now = Consistency::Linearizable;
-    let groups = cluster_of_all.query::<Directory>(GroupId::DIRECTORY, &question, now, TIMEOUT);
+    let groups = cluster_of_all.query(GroupId::DIRECTORY, &question, now, TIMEOUT);
     groups.await.expect("an answer comes");
     assert_eq!(metric_values(&world, "group_term"), terms);
 

@@ -9,7 +9,7 @@ use futures::future::join_all;
 use std::sync::atomic::Ordering;
 use tokio::time::{Instant, timeout};
 use vestibule_cluster::Consistency;
-use vestibule_engine::GroupId;
+use vestibule_engine::{GetSinks, GroupId, InGroup};
 
 /// Whether this relay may hold the sink's lease.
 pub(super) async fn may_serve(target: &GroupSink) -> bool {
@@ -34,7 +34,10 @@ async fn first_live_lease<'a>(target: &GroupSink, sinks: &[&'a str]) -> Option<(
     let context = &target.context;
     let leased_in = async |group| {
         let view =
-            timeout(RETRY_DELAY, context.cluster.sinks(group, None, Consistency::AppliedMin(0))).await.ok()?.ok()?;
+            timeout(RETRY_DELAY, context.cluster.ask(InGroup(group, GetSinks(None)), Consistency::AppliedMin(0)))
+                .await
+                .ok()?
+                .ok()?;
         let now = context.clock.now();
         let is_leased = |name: &&str| view.sinks.iter().any(|it| it.sink == *name && it.leased_until > now);
         Some((group, sinks.iter().copied().find(is_leased)?))

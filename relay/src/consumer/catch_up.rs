@@ -8,11 +8,11 @@
 use super::GroupSink;
 use super::routing::{ReadBatch, route};
 use tokio::sync::mpsc::Sender;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BoughtView, Cancellation, Event, EventRecord, Gap, HoldAnswer, HoldView, LineState, News, OrderFilter, OrderLines,
-    OrderState, OrderView, OutboxMessage, PassHolder, PassTransfer, PaymentOutcome, ShardAnswer, ShardQuery,
-    ShowtimeId, Timestamp,
+    BoughtView, Cancellation, Event, EventRecord, Gap, GetHold, GetOrders, GetShowtime, GetShowtimes, GetTerms,
+    GetWaitlistOffers, HoldAnswer, HoldView, InGroup, LineState, News, OrderFilter, OrderLines, OrderState, OrderView,
+    OutboxMessage, PassHolder, PassTransfer, PaymentOutcome, ShowtimeId, Timestamp, order_part,
 };
 
 /// The maximum number of synthetic events per order.
@@ -27,23 +27,19 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
     catch_up_on_offers(target, gap, out).await?;
     let cluster = &target.context.cluster;
     let group = target.group;
-    let request =
-        async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
-    let ShardAnswer::Showtimes(showtimes) = request(ShardQuery::Showtimes).await? else {
-        return Err(CallError::Bug("unexpected response to the query for showtimes".to_owned()));
-    };
-    for id in showtimes {
-        let ShardAnswer::Showtime(Some(view)) = request(ShardQuery::Showtime(id)).await? else { continue };
+    for id in cluster.read(InGroup(group, GetShowtimes)).await? {
+        let Some(view) = cluster.read(GetShowtime(id)).await? else { continue };
         if view.updated_at < gap.from {
             continue;
         }
-        let cancellation = cluster.showtime_terms(id, Consistency::Linearizable).await?.and_then(|it| it.cancellation);
+        let cancellation = cluster.read(GetTerms(id)).await?.and_then(|it| it.cancellation);
         let filter =
             OrderFilter { organisation: view.organisation, showtime: Some(id), limit: 200, ..OrderFilter::default() };
         let with_transfers = cluster.orders_with_transfers(id).await?;
         let mut before = None;
         loop {
-            let (orders, next) = cluster.orders(group, OrderFilter { before, ..filter.clone() }).await?;
+            let (orders, next) =
+                cluster.read(InGroup(group, GetOrders(OrderFilter { before, ..filter.clone() }))).await?;
             let mut missed = MissedEvents::new(target, gap, id);
             for BoughtView { order, .. } in orders {
                 let events = synthesise_events(&order, cancellation.as_ref());
@@ -51,7 +47,7 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
                     missed.add(event, |_| part).await;
                 }
                 if with_transfers.contains(&order.order)
-                    && let Some(lines) = cluster.order_lines(order.order).await?
+                    && let Some(lines) = cluster.order(order.order, order_part::Lines).await?
                 {
                     missed.add_transfers(&order, &lines, cancellation.as_ref()).await;
                 }
@@ -70,11 +66,10 @@ async fn catch_up_on_offers(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch
     let group = target.group;
     let mut after = None;
     loop {
-        let page = cluster.waitlist_offers(group, after).await?;
+        let page = cluster.read(InGroup(group, GetWaitlistOffers(after))).await?;
         for offer in &page.entries {
             let (entry, Some((hold, at))) = (offer.view.entry, offer.view.hold.zip(offer.offered_at)) else { continue };
-            let (answer, _) = cluster.ask_shard(group, &ShardQuery::Hold(hold), Consistency::Linearizable).await?;
-            let ShardAnswer::Hold(HoldAnswer::Live(held)) = answer else { continue };
+            let HoldAnswer::Live(held) = cluster.read(GetHold(hold)).await? else { continue };
             let HoldView { showtime, user, places, expires_at, .. } = *held;
             let event = Event::WaitlistOffered { entry, user, hold, places, expires_at };
             let mut missed = MissedEvents::new(target, gap, showtime);

@@ -13,7 +13,7 @@ use std::task::Poll;
 use std::time::Duration;
 use tokio::time::{Instant, sleep_until};
 use vestibule_api::since::Since;
-use vestibule_engine::{DeliveryAttempt, Lane, OutboxMessage, OutboxMessageId, Sequence};
+use vestibule_engine::{DeliveryAttempt, GetParked, InGroup, Lane, OutboxMessage, OutboxMessageId, Sequence};
 
 /// A job starts no further batch after this long, so that its progress is acknowledged promptly.
 const JOB_TIME: Duration = Duration::from_millis(500);
@@ -79,7 +79,8 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
         Some(messages) => messages,
         None => loop {
             // A cluster error does not count against the receiver. If it persists, the lease expires.
-            match context.cluster.parked(target.group, deliverer.sink(), lane, JOB_LEN_MAX as u32).await {
+            let query = GetParked { sink: deliverer.sink().to_owned(), lane, limit: JOB_LEN_MAX as u32 };
+            match context.cluster.read(InGroup(target.group, query)).await {
                 Ok(view) => {
                     report.parked = Some(view.failures);
                     break view.outbox_messages;

@@ -8,7 +8,7 @@ use futures::StreamExt;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout_at};
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{LeaseSink, Outcome, ShardCommand, Timestamp};
+use vestibule_engine::{GetSinks, InGroup, LeaseSink, Outcome, ShardCommand, Timestamp};
 use vestibule_notifications::sinks;
 
 /// How often an idle sink is polled. Events wake it immediately, but a watch can hang.
@@ -59,8 +59,8 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
     // behind.
     let mut seen = (Timestamp::default(), Instant::now());
     loop {
-        let view =
-            context.cluster.sinks(target.group, Some(target.deliverer.sink()), Consistency::AppliedMin(0)).await?;
+        let query = GetSinks(Some(target.deliverer.sink().to_owned()));
+        let view = context.cluster.ask(InGroup(target.group, query), Consistency::AppliedMin(0)).await?;
         let Some(sink) = view.sinks.first() else {
             lease(target, Duration::ZERO).await?;
             continue;

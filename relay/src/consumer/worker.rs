@@ -20,11 +20,11 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until, timeout_at};
-use vestibule_cluster::CallError;
+use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AcknowledgeLeased, DeliveryAttempt, DeliveryFailure, Gap, Lane, LaneFilter, LaneProgress, Lanes, Lease,
-    MESSAGES_PER_COMMAND_MAX, Millis, OutboxMessage, OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries,
-    Refusal, Sequence, ShardCommand, codec,
+    AcknowledgeLeased, DeliveryAttempt, DeliveryFailure, Gap, GetDeliveryAttempts, GetLanes, InGroup, Lane, LaneFilter,
+    LaneProgress, Lanes, Lease, MESSAGES_PER_COMMAND_MAX, Millis, OutboxMessage, OutboxMessageId, Outcome,
+    PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, ShardCommand, codec,
 };
 
 /// The minimum interval between acknowledgements. Messages sent since the last one are redelivered after a crash.
@@ -415,7 +415,8 @@ impl SinkWorker {
         let GroupSink { context, deliverer, group, .. } = &self.target;
         for receiver in receivers {
             if deliverer.manner().is_shared && !self.overflow.is_healthy(receiver, Instant::now()) {
-                let log = context.cluster.tries(*group, deliverer.sink(), receiver).await?;
+                let query = GetDeliveryAttempts { sink: deliverer.sink().to_owned(), receiver };
+                let log = context.cluster.ask(InGroup(*group, query), Consistency::AppliedMin(0)).await?;
                 if let Some(at) = log.iter().filter(|it| it.is_delivered).map(|it| it.at.0).max() {
                     let age = Duration::from_millis(context.clock.now().0.saturating_sub(at));
                     self.overflow.note_delivery(receiver, age, Instant::now());
@@ -504,7 +505,7 @@ impl SinkWorker {
         loop {
             let filter =
                 LaneFilter { sink: self.target.sink(), lanes: Lanes::All, after, limit: PARKED_PER_ANSWER_MAX };
-            let lanes = context.cluster.lanes(self.target.group, filter).await?;
+            let lanes = context.cluster.read(InGroup(self.target.group, GetLanes(filter))).await?;
             after = lanes.last().filter(|_| lanes.len() == PARKED_PER_ANSWER_MAX as usize).map(|last| last.lane);
             for view in lanes {
                 missing.remove(&view.lane);

@@ -5,7 +5,7 @@ use parking_lot::Mutex;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, ClusterCalls};
-use vestibule_engine::{Event, EventRecord, Lane, ShowtimeId, TicketId, TicketNumber};
+use vestibule_engine::{Event, EventRecord, GetReachable, Lane, ShowtimeId, TicketId, TicketNumber};
 use vestibule_notifications::{ComposeError, Composer, TurnNotification, turn_time_left_min};
 
 /// Added to an entry's counter, so that its lane differs from that of every queue ticket.
@@ -25,7 +25,7 @@ pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Resul
         &(Event::QueueAdmitted { from, to, .. } | Event::ClaimsExtended { from, to, .. }) => {
             let mut next = Some(from);
             while let Some(from) = next {
-                let found = cluster.reachable(showtime, from, to).await?;
+                let found = cluster.read(GetReachable { showtime, from, to }).await?;
                 called.extend(found.tickets);
                 next = found.next;
             }

@@ -15,8 +15,11 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_api::time::time_text;
-use vestibule_cluster::CallError;
-use vestibule_engine::{Event, EventRecord, GroupId, Lane, Millis, OrganisationId, RelayJob, RequestJob, ShardCommand};
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{
+    Event, EventRecord, GetDeliveryAttempts, GroupId, InGroup, Lane, Millis, OrganisationId, RelayJob, RequestJob,
+    ShardCommand,
+};
 use vestibule_notifications::{
     Composer, DisabledReason, Endpoint, PrivateHostAllowlist, WebhookFlow, endpoint_name, sinks,
 };
@@ -171,7 +174,8 @@ impl WebhookDeliverer {
     async fn has_delivered_recently(&self, group: GroupId, endpoint: u64) -> bool {
         let period = Millis::from_secs(60 * BACKOFF_MINUTES.iter().sum::<u64>());
         let now = self.composer.now();
-        let log = self.composer.cluster().tries(group, sinks::WEBHOOKS, endpoint).await;
+        let query = GetDeliveryAttempts { sink: sinks::WEBHOOKS.to_owned(), receiver: endpoint };
+        let log = self.composer.cluster().ask(InGroup(group, query), Consistency::AppliedMin(0)).await;
         log.is_ok_and(|log| log.iter().any(|attempt| attempt.is_delivered && attempt.at + period > now))
     }
 

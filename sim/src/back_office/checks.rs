@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, OrganisationId, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    GetJobsFrom, GetShowtime, GetSuccession, GetTerms, OrganisationId, ShowtimeId, ShowtimeRecord, ShowtimeState,
 };
 
 /// How long gateways may take to finish all jobs.
@@ -33,9 +33,7 @@ pub(super) async fn writes_survive_their_connections(staff: &Staff<'_>) -> Outco
 pub(super) async fn at_rest(staff: &Staff<'_>) -> Outcome<()> {
     sleep(LATE_REQUESTS_MAX).await;
     let deadline = Instant::now() + RECOVERY_MAX;
-    while let DirectoryAnswer::Jobs(jobs) = staff.ask_directory(DirectoryQuery::JobsFrom(OrganisationId(0))).await?
-        && let Some(job) = jobs.first()
-    {
+    while let Some(job) = staff.ask(GetJobsFrom(OrganisationId(0))).await?.first() {
         if Instant::now() > deadline {
             return Err(format!("no gateway finishes {job:?}").into());
         }
@@ -49,9 +47,7 @@ pub(super) async fn at_rest(staff: &Staff<'_>) -> Outcome<()> {
     let mut performances = BTreeMap::new();
     for record in &sales {
         let mut last = record.showtime;
-        while let DirectoryAnswer::Succession { successor: Some(next), .. } =
-            staff.ask_directory(DirectoryQuery::Succession(last)).await?
-        {
+        while let Some(next) = staff.ask(GetSuccession(last)).await?.successor {
             last = next;
         }
         check_sale(staff, record, sales.iter().find(|it| it.showtime == last).ok_or("a successor is missing")?).await?;
@@ -61,16 +57,16 @@ pub(super) async fn at_rest(staff: &Staff<'_>) -> Outcome<()> {
 }
 
 async fn is_cancelled(staff: &Staff<'_>, id: ShowtimeId) -> Outcome<bool> {
-    match staff.ask_shard(id.group(), ShardQuery::Terms(id)).await? {
-        ShardAnswer::Terms(Some(terms)) => Ok(terms.cancellation.is_some()),
-        _ => Err(format!("{id} is missing from its shard").into()),
+    match staff.ask(GetTerms(id)).await? {
+        Some(terms) => Ok(terms.cancellation.is_some()),
+        None => Err(format!("{id} is missing from its shard").into()),
     }
 }
 
 /// `last` is the newest sale of the same performance.
 async fn check_sale(staff: &Staff<'_>, record: &ShowtimeRecord, last: &ShowtimeRecord) -> Outcome<()> {
     let id = record.showtime;
-    let ShardAnswer::Showtime(Some(view)) = staff.ask_shard(id.group(), ShardQuery::Showtime(id)).await? else {
+    let Some(view) = staff.ask(GetShowtime(id)).await? else {
         return Err(format!("{id} is missing from its shard").into());
     };
     let takes_place = !is_cancelled(staff, id).await?;

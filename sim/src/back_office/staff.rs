@@ -14,8 +14,8 @@ use vestibule_api::time::time_text;
 use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Millis, Shard, ShardAnswer, ShardQuery, ShowtimeId,
-    ShowtimeRecord, ShowtimeState, Timestamp,
+    EventId, GetEventShowtimes, GetHistory, GroupId, InGroup, Millis, RoutedQuery, ShowtimeId, ShowtimeRecord,
+    ShowtimeState, Timestamp,
 };
 
 const SEATS: u64 = 6;
@@ -101,29 +101,19 @@ impl<'a> Staff<'a> {
         }
         self.cluster = self.office.connect();
         for group in (1..=GROUPS).map(GroupId) {
-            while matches!(self.ask_shard(group, ShardQuery::History).await?, ShardAnswer::History { history: 0, .. }) {
+            while matches!(self.ask(InGroup(group, GetHistory)).await?, (0, _)) {
                 sleep(PAUSE).await;
             }
         }
         Ok(())
     }
 
-    pub(super) async fn ask_directory(&self, query: DirectoryQuery) -> Outcome<DirectoryAnswer> {
-        Ok((&*self.cluster as &dyn Cluster)
-            .query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT)
-            .await?
-            .0)
-    }
-
-    pub(super) async fn ask_shard(&self, group: GroupId, query: ShardQuery) -> Outcome<ShardAnswer> {
-        Ok((&*self.cluster as &dyn Cluster).query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
+    pub(super) async fn ask<Q: RoutedQuery>(&self, query: Q) -> Outcome<Q::Answer> {
+        Ok((&*self.cluster as &dyn Cluster).ask(query, Consistency::Linearizable, TIMEOUT).await?)
     }
 
     pub(super) async fn sales(&self) -> Outcome<Vec<ShowtimeRecord>> {
-        match self.ask_directory(DirectoryQuery::Showtimes(self.event)).await? {
-            DirectoryAnswer::Showtimes(records) => Ok(records),
-            other => Err(format!("the showtimes are {other:?}").into()),
-        }
+        self.ask(GetEventShowtimes(self.event)).await
     }
 
     /// A sale that is not replaced.

@@ -71,7 +71,7 @@ async fn check_sold(cluster: &dyn Cluster, orders: &[OrderView]) -> Outcome<()> 
 }
 
 async fn ask(cluster: &dyn Cluster, group: GroupId, query: ShardQuery) -> Outcome<ShardAnswer> {
-    Ok(cluster.query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
+    Ok(cluster.query(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
 }
 
 async fn orders_of(cluster: &dyn Cluster, group: GroupId) -> Outcome<Vec<OrderView>> {

@@ -6,8 +6,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use vestibule_cluster::{Cluster, Consistency, Position, ProposeError};
 use vestibule_engine::{
-    Directory, DirectoryCommand, Envelope, GroupId, Outcome, Refusal, Reply, RequestId, Shard, ShardAnswer,
-    ShardCommand, ShardQuery,
+    Directory, DirectoryCommand, Envelope, GroupId, Outcome, Refusal, Reply, RequestId, RoutedQuery, Shard,
+    ShardAnswer, ShardCommand, ShardQuery,
 };
 
 /// The timeout of one attempt, after which its outcome is unknown.
@@ -51,12 +51,22 @@ impl Client {
         self.record_call(group, request, ask, || self.cluster.propose::<Directory>(group, &envelope, TIMEOUT)).await
     }
 
+    /// Like [`Self::read`], with the answer in the type that the query names.
+    pub(super) async fn query<Q: RoutedQuery<Wire = ShardQuery>>(
+        &self,
+        query: Q,
+        is_linearizable: bool,
+    ) -> Option<Q::Answer> {
+        let answer = self.read(query.group(), query.into_wire(), is_linearizable).await?;
+        Some(Q::unpack(answer).expect("the answer belongs to the query"))
+    }
+
     /// Sends a query to a shard. `None` if no answer came in time.
     pub(super) async fn read(&self, group: GroupId, query: ShardQuery, is_linearizable: bool) -> Option<ShardAnswer> {
         let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let request = Ask::Read(query.clone(), self.heard.required_consistency(group, consistency));
         let call = self.history.call(&self.name, group, self.next_request_id(), request);
-        match self.cluster.query::<Shard>(group, &query, consistency, TIMEOUT).await {
+        match self.cluster.query(group, &query, consistency, TIMEOUT).await {
             Ok((answer, position)) => {
                 self.heard.record(group, position);
                 self.history.answer(&call, Answer::Read(Box::new(answer.clone()), position));

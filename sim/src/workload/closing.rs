@@ -6,8 +6,8 @@ use crate::dice::Dice;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use vestibule_engine::{
-    CreateOrganisation, DirectoryCommand, GroupId, Money, OrderId, OrderView, PaymentId, PaymentOutcome, RecordRefund,
-    ShardAnswer, ShardCommand, ShardQuery, UserId,
+    CreateOrganisation, DirectoryCommand, GetPaymentsUnderWay, GroupId, InGroup, Money, OrderId, OrderView, PaymentId,
+    PaymentOutcome, RecordRefund, ShardAnswer, ShardCommand, ShardQuery, UserId,
 };
 
 /// Runs once the buyers have finished.
@@ -72,8 +72,8 @@ pub(super) async fn order(client: &Client, id: OrderId) -> Option<Box<OrderView>
 
 /// Whether this payment may still be pending.
 async fn is_under_way(client: &Client, id: OrderId, payment: PaymentId) -> bool {
-    let query = ShardQuery::PaymentsUnderWay { after: Some(OrderId::new(id.group(), id.counter() - 1)), limit: 1 };
-    let Some(ShardAnswer::PaymentsUnderWay(page)) = client.read(id.group(), query, true).await else { return true };
+    let query = GetPaymentsUnderWay { after: Some(OrderId::new(id.group(), id.counter() - 1)), limit: 1 };
+    let Some(page) = client.query(InGroup(id.group(), query), true).await else { return true };
     page.iter().any(|money| money.payment.is_some_and(|(begun, _)| begun == payment))
 }
 

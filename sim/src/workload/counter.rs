@@ -8,10 +8,10 @@ use crate::options::Options;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    AreaId, BestSeats, BlockSeats, COUNTER_HOLD_TTL, CounterPayment, Exchange, ExchangeSeats, HoldAtCounter, HoldView,
-    LineState, Money, OrderId, OrderState, OrderView, Outcome, PaymentId, RefundAtCounter, ReleaseHold, SeatChoice,
-    SeatId, SellAtCounter, Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Tender, Timestamp,
-    UnblockSeats, UserId, VoidSale,
+    AreaId, BestSeats, BlockSeats, COUNTER_HOLD_TTL, CounterPayment, Exchange, ExchangeSeats, GetExchangeQuote,
+    GetSeats, HoldAtCounter, HoldView, LineState, Money, OrderId, OrderState, OrderView, Outcome, PaymentId,
+    RefundAtCounter, ReleaseHold, SeatChoice, SeatId, SellAtCounter, Settlement, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, Tender, Timestamp, UnblockSeats, UserId, VoidSale,
 };
 
 /// Seat states in [`vestibule_engine::SeatsView`].
@@ -44,8 +44,7 @@ impl Buyer {
 
     /// Chooses a few seats or standing places. `blocked_percent` is the chance that it prefers blocked seats.
     async fn choose_at_counter(&mut self, showtime: ShowtimeId, blocked_percent: u64) -> Option<SeatChoice> {
-        let answer = self.client.read(showtime.group(), ShardQuery::Seats(showtime), false).await;
-        let Some(ShardAnswer::Seats(Some(view))) = answer else { return None };
+        let view = self.client.query(GetSeats(showtime), false).await??;
         let in_state = |wanted: u8| -> Vec<SeatId> {
             view.states.iter().zip(0..).filter(|(state, _)| **state == wanted).map(|(_, seat)| SeatId(seat)).collect()
         };
@@ -190,8 +189,8 @@ impl Buyer {
         let hold = self.hold_at_counter(request).await?;
         let types = self.choose_types(&hold, false);
         let exchange = Exchange { order: id, line_ids, hold: hold.hold, customer: hold.user, types };
-        let command = match self.client.read(group, ShardQuery::ExchangeQuote(Box::new(exchange.clone())), true).await {
-            Some(ShardAnswer::ExchangeQuote(quote)) => {
+        let command = match self.client.query(GetExchangeQuote(Box::new(exchange.clone())), true).await {
+            Some(quote) => {
                 // A refused exchange is sent anyway, so that the command must refuse it too.
                 let expected_difference = quote.map_or(hold.total, |quote| quote.difference);
                 let now = Settlement::Now(self.tender());

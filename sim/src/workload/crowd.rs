@@ -6,8 +6,8 @@ use super::buyers::Buyer;
 use crate::options::Options;
 use std::time::Duration;
 use vestibule_engine::{
-    ClaimAdmission, Contact, EnterWaitlist, ExtendSession, GroupId, HoldAnswer, JoinQueue, JoinWaitlist, LanguageCode,
-    LeaveQueue, LeaveWaitlist, Millis, OfferId, Outcome, SetWaitlistTerms, ShardAnswer, ShardCommand, ShardQuery,
+    ClaimAdmission, Contact, EnterWaitlist, ExtendSession, GetHold, GetTicket, GetWaitlist, HoldAnswer, JoinQueue,
+    JoinWaitlist, LanguageCode, LeaveQueue, LeaveWaitlist, Millis, OfferId, Outcome, SetWaitlistTerms, ShardCommand,
     ShowtimeId, TicketNumber, TicketState, UserId, WaitlistTerms,
 };
 
@@ -75,9 +75,8 @@ impl Buyer {
                 return true;
             }
             let is_linearizable = self.dice.percent(40);
-            let query = ShardQuery::Ticket { showtime, number };
-            if let Some(ShardAnswer::Ticket(Some(ticket))) =
-                self.client.read(showtime.group(), query, is_linearizable).await
+            let query = GetTicket { showtime, number };
+            if let Some(Some(ticket)) = self.client.query(query, is_linearizable).await
                 && !matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting)
             {
                 return true;
@@ -105,7 +104,7 @@ impl Buyer {
             others
                 .extend(self.join_waitlist(JoinWaitlist { user, ..request.clone() }).await.map(|entry| (entry, user)));
         }
-        self.wait_for_offer(group, entry, options).await;
+        self.wait_for_offer(entry, options).await;
         for (entry, user) in std::iter::once((entry, user)).chain(others) {
             self.client.shard(group, ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user })).await;
         }
@@ -134,16 +133,14 @@ impl Buyer {
     }
 
     /// Waits for an offer and usually accepts it.
-    async fn wait_for_offer(&mut self, group: GroupId, entry: OfferId, options: &Options) {
+    async fn wait_for_offer(&mut self, entry: OfferId, options: &Options) {
         for _ in 0..self.dice.within(1..=10) {
             tokio::time::sleep(Duration::from_millis(200)).await;
-            let Some(ShardAnswer::Waitlist(view)) = self.client.read(group, ShardQuery::Waitlist(entry), false).await
-            else {
+            let Some(view) = self.client.query(GetWaitlist(entry), false).await else {
                 continue;
             };
             let Some(hold) = view.and_then(|view| view.hold) else { continue };
-            if let Some(ShardAnswer::Hold(HoldAnswer::Live(hold))) =
-                self.client.read(group, ShardQuery::Hold(hold), true).await
+            if let Some(HoldAnswer::Live(hold)) = self.client.query(GetHold(hold), true).await
                 && self.dice.percent(80)
             {
                 self.order(*hold, options).await;

@@ -7,9 +7,9 @@ use crate::post::{RECEIVERS, SINK};
 use std::sync::atomic::Ordering;
 use tokio::time::sleep;
 use vestibule_engine::{
-    Contact, DeadLetterAction, DirectoryCommand, GroupId, JoinQueue, Lanes, LanguageCode, NoteMailBounce, OrderId,
-    OrganisationId, PutContact, PutSetting, Redeliver, RelayJob, RequestJob, ResendTickets, ResolveDeadLetters, Secret,
-    SetLanguage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, UserId, WriteToHolders,
+    Contact, DeadLetterAction, DirectoryCommand, GetDeliveryAttempts, GetSinks, GroupId, InGroup, JoinQueue, Lanes,
+    LanguageCode, NoteMailBounce, OrderId, OrganisationId, PutContact, PutSetting, Redeliver, RelayJob, RequestJob,
+    ResendTickets, ResolveDeadLetters, Secret, SetLanguage, ShardCommand, ShowtimeId, UserId, WriteToHolders,
 };
 
 const LANGUAGE: LanguageCode = LanguageCode(*b"de");
@@ -30,7 +30,7 @@ pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: 
 }
 
 async fn retry(client: &Client, group: GroupId) {
-    let Some(ShardAnswer::Sinks(view)) = client.read(group, ShardQuery::Sinks(None), false).await else { return };
+    let Some(view) = client.query(InGroup(group, GetSinks(None)), false).await else { return };
     if view.sinks.iter().any(|sink| sink.given_up > 0) {
         let request = ResolveDeadLetters { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
         client.shard(group, ShardCommand::ResolveDeadLetters(request)).await;
@@ -70,8 +70,8 @@ async fn request_email(client: &Client, organisation: OrganisationId, showtime: 
                 .await;
         }
         _ => {
-            let query = ShardQuery::DeliveryAttempts { sink: SINK.to_owned(), receiver };
-            let Some(ShardAnswer::DeliveryAttempts(tries)) = client.read(group, query, false).await else { return };
+            let query = GetDeliveryAttempts { sink: SINK.to_owned(), receiver };
+            let Some(tries) = client.query(InGroup(group, query), false).await else { return };
             if !tries.is_empty() {
                 let message = dice.pick(&tries).outbox_message.id();
                 request(ShardCommand::Redeliver(Redeliver {

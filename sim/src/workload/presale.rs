@@ -7,10 +7,10 @@ use futures::future::join_all;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    ActivateShowtime, ApplyChanges, CategoryId, CreateShowtime, DirectoryCommand, EntryWindow, HoldSeats,
-    InheritedQuota, LineId, Method, Millis, Money, OpenQueue, OrderId, Outcome, PaymentId, PaymentOutcome, PlaceOrder,
-    PlacePricedOrder, Planned, RecordPayment, SEAT_REMOVED, Sale, SalePhase, ScheduleOverlapping, ScheduleShowtime,
-    SeatChoice, SeatId, SeatMap, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TicketAudience,
+    ActivateShowtime, ApplyChanges, CategoryId, CreateShowtime, DirectoryCommand, EntryWindow, GetSeatMap, GetShowtime,
+    HoldSeats, InheritedQuota, LineId, Method, Millis, Money, OpenQueue, OrderId, Outcome, PaymentId, PaymentOutcome,
+    PlaceOrder, PlacePricedOrder, Planned, RecordPayment, SEAT_REMOVED, Sale, SalePhase, ScheduleOverlapping,
+    ScheduleShowtime, SeatChoice, SeatId, SeatMap, ShardCommand, ShowtimeChange, ShowtimeId, TicketAudience,
     TicketSelection, TicketType, TicketTypeId, Timestamp, TypeLimits, UserId, VenueId,
 };
 
@@ -27,12 +27,8 @@ const WINDOW_MAX: Duration = Duration::from_millis(1_500);
 /// Returns the orders that were placed, or `None` if the group did not confirm the changes.
 pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) -> Option<Vec<OrderId>> {
     let group = showtime.group();
-    let ShardAnswer::Showtime(Some(view)) = client.read(group, ShardQuery::Showtime(showtime), true).await? else {
-        return None;
-    };
-    let ShardAnswer::SeatMap(Some(map)) = client.read(group, ShardQuery::SeatMap(showtime), true).await? else {
-        return None;
-    };
+    let view = client.query(GetShowtime(showtime), true).await??;
+    let map = client.query(GetSeatMap(showtime), true).await??;
     let mut map = SeatMap::clone(&map);
     let section = map.sections[0].name.clone();
     let last = CategoryId(map.categories.len() as u16 - 1);

@@ -7,10 +7,10 @@ use crate::dice::Dice;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    ApplyChanges, BillingAddress, HoldAnswer, HoldView, LineId, Money, OrderId, PlaceOrder, PlacePricedOrder,
-    PromoCode, PromoEffect, PutPromoCode, QuoteRequest, SetBillingAddress, SetTaxTerms, SetTicketTypes, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TaxRate, TaxTerms, TicketAudience, TicketSelection,
-    TicketType, TicketTypeId, Timestamp, TypeLimits,
+    ApplyChanges, BillingAddress, GetHold, GetPromoCodes, GetQuote, HoldAnswer, HoldView, LineId, Money, OrderId,
+    PlaceOrder, PlacePricedOrder, PromoCode, PromoEffect, PutPromoCode, QuoteRequest, SetBillingAddress, SetTaxTerms,
+    SetTicketTypes, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TaxRate, TaxTerms,
+    TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp, TypeLimits,
 };
 
 const CONCESSION: TicketTypeId = TicketTypeId(1);
@@ -129,8 +129,7 @@ impl Treasurer {
 
     /// Leaves a code very few uses, so that buyers compete for the last one, or ends it.
     async fn change_code(&mut self, showtime: ShowtimeId) -> Option<()> {
-        let answer = self.client.read(showtime.group(), ShardQuery::PromoCodes(showtime), false).await;
-        let Some(ShardAnswer::PromoCodes(codes)) = answer else { return None };
+        let codes = self.client.query(GetPromoCodes(showtime), false).await?;
         let view = codes.get(self.dice.index(CODES.len()))?;
         let uses_max = Some((view.uses + self.dice.within(0..=2) as u32).max(1));
         let promo = PromoCode { uses_max, until: self.dice.percent(10).then_some(Timestamp(1)), ..view.promo.clone() };
@@ -155,8 +154,8 @@ impl Buyer {
         let types = self.choose_types(hold, code == Some("MEMBER"));
         let selection = TicketSelection { types, promo_code: code.map(str::to_lowercase) };
         let request = QuoteRequest { hold: hold.hold, user: hold.user, selection: selection.clone() };
-        let total = match self.client.read(hold.hold.group(), ShardQuery::Quote(Box::new(request)), true).await? {
-            ShardAnswer::Quote(Ok(quote)) => quote.total,
+        let total = match self.client.query(GetQuote(Box::new(request)), true).await? {
+            Ok(quote) => quote.total,
             _ if self.box_office.percent(25) => hold.total,
             _ => return None,
         };
@@ -173,8 +172,7 @@ impl Buyer {
             return None;
         }
         // The buyer may have changed the hold since `hold` was read.
-        let answer = self.client.read(hold.hold.group(), ShardQuery::Hold(hold.hold), false).await;
-        let Some(ShardAnswer::Hold(HoldAnswer::Live(hold))) = answer else { return None };
+        let HoldAnswer::Live(hold) = self.client.query(GetHold(hold.hold), false).await? else { return None };
         let (selection, expected_total) = self.select(&hold, 65).await?;
         Some(PlacePricedOrder { order: order.clone(), name: None, reference: None, selection, expected_total })
     }

@@ -17,12 +17,12 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     ActivateShowtime, AddressKey, Admission, ApplyChanges, CancelShowtime, ChangeTour, ClaimAdmission, CreateShowtime,
-    CreateTour, CreateVenue, Credentials, DirectoryCommand, Gate, HoldSeats, IdentityCommand, InvitationResult,
-    LanguageCode, LineId, Method, Millis, NewRound, OpenQueue, Outcome, PassHolder, PassTerms, PaymentId,
-    PaymentOutcome, PlaceNamedOrder, PlaceOrder, Planned, RecordPayment, RecordRefund, Sale, SaleAudience,
-    ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatChoice, SeatId, SeatMap, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeChange, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, TourChange, TourId,
-    TourLimit, TourTarget, TransferPass, TransferPolicy, UserId, VenueId,
+    CreateTour, CreateVenue, Credentials, DirectoryCommand, Gate, GetReachable, GetTicket, HoldSeats, IdentityCommand,
+    InvitationResult, LanguageCode, LineId, Method, Millis, NewRound, OpenQueue, Outcome, PassHolder, PassTerms,
+    PaymentId, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Planned, RecordPayment, RecordRefund, Sale, SaleAudience,
+    ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatChoice, SeatId, SeatMap, ShardCommand, ShowtimeChange,
+    ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, TourChange, TourId, TourLimit, TourTarget,
+    TransferPass, TransferPolicy, UserId, VenueId,
 };
 
 /// The percentage of runs with staff that have a tour.
@@ -221,8 +221,8 @@ impl Tour {
         for _ in 0..if self.has_ballot { 2 * CODES } else { 0 } {
             let delay = if dice.percent(30) { 700..=1_600 } else { 50..=300 };
             sleep(dice.millis(delay)).await;
-            let query = ShardQuery::Reachable { showtime, from: 1, to: u64::MAX };
-            if let Some(ShardAnswer::Reachable(unsent)) = self.client.read(showtime.group(), query, true).await
+            let query = GetReachable { showtime, from: 1, to: u64::MAX };
+            if let Some(unsent) = self.client.query(query, true).await
                 && let Some(&number) = unsent.tickets.first()
             {
                 self.change(TourChange::NoteInvitation(TicketId { showtime, number }, InvitationResult::Sent)).await;
@@ -306,8 +306,7 @@ impl Tour {
         let number = ticket.number;
         for _ in 0..POLLS_MAX {
             sleep(POLL_INTERVAL).await;
-            let read = self.client.read(showtime.group(), ShardQuery::Ticket { showtime, number }, true).await;
-            let Some(ShardAnswer::Ticket(Some(ticket))) = read else { continue };
+            let Some(Some(ticket)) = self.client.query(GetTicket { showtime, number }, true).await else { continue };
             match ticket.state {
                 TicketState::Prequeue | TicketState::Waiting => {}
                 TicketState::Called if is_absent => {}

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId};
+use vestibule_engine::{GetGroups, GroupId};
 use vestibule_raft::data::backup::{BackupHead, BackupWriter, GroupHead};
 use vestibule_raft::seams::SystemIds;
 
@@ -18,9 +18,7 @@ const RETRY_DELAY: Duration = Duration::from_millis(500);
 const ATTEMPTS_MAX: u32 = 20;
 
 async fn group_count(cluster: &dyn Cluster) -> anyhow::Result<u32> {
-    let query = DirectoryQuery::Groups;
-    let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?;
-    let DirectoryAnswer::Groups(groups) = answer.0 else { bail!("unexpected answer to a groups query: {answer:?}") };
+    let groups = cluster.ask(GetGroups, Consistency::Linearizable, TIMEOUT).await?;
     Ok(u32::try_from(groups.len())?)
 }
 

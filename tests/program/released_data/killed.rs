@@ -11,8 +11,8 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryQuery, GroupId, LEVEL_SERVED_MIN, OrderId, Shard, ShardAnswer, ShardQuery,
-    ShowtimeRecord, ShowtimeState, StateMachine, Timestamp, codec,
+    Directory, GetEventShowtimes, GetOrderRecords, GroupId, LEVEL_SERVED_MIN, OrderId, OrderSelection, Shard,
+    ShardAnswer, ShardQuery, ShowtimeRecord, ShowtimeState, StateMachine, Timestamp, codec, order_part,
 };
 use vestibule_raft::checkpoint::Checkpoints;
 use vestibule_raft::data::DataDir;
@@ -107,14 +107,14 @@ impl Killed {
         let killed_at = Timestamp(self.killed_at);
         let order: OrderId = self.refunded_order.parse().expect("an order's id");
         let (shard, _) = world.runtime.block_on(replay_until::<Shard>(&node.log(order.group()), killed_at));
-        let ShardAnswer::Order(Some(order)) = shard.query(&ShardQuery::Order(order)) else { panic!("no {order}") };
+        let records = shard.ask(GetOrderRecords { ids: vec![order], parts: order_part::View::parts() });
+        let order = records.expect("an answer").remove(0).unpack::<order_part::View>().expect("the order's view");
         assert_eq!(order.refunded.amount, 0, "the refund was finished before the kill");
 
         let Some(event) = &self.published_event else { return Vec::new() };
         let (directory, _) =
             world.runtime.block_on(replay_until::<Directory>(&node.log(GroupId::DIRECTORY), killed_at));
-        let query = DirectoryQuery::Showtimes(event.parse().expect("an event's id"));
-        let DirectoryAnswer::Showtimes(dates) = directory.query(&query) else { panic!("no {event}") };
+        let dates = directory.ask(GetEventShowtimes(event.parse().expect("an event's id"))).expect("an answer");
         let is_unfinished = dates.iter().any(|date| date.state == ShowtimeState::Provisioning);
         assert!(is_unfinished, "the publication was finished before the kill");
         dates

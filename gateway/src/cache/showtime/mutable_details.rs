@@ -13,8 +13,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord, ShowtimeSchedule,
-    ShowtimeTerms, ShowtimeView, Timestamp, VenueDetails,
+    GetRoomOfRun, GetSchedule, GetShowtimeRecord, GetTerms, GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord,
+    ShowtimeSchedule, ShowtimeTerms, ShowtimeView, Timestamp, VenueDetails,
 };
 
 /// A value this old is refreshed.
@@ -100,10 +100,9 @@ impl Showtime {
         let read = || async move {
             showtime.read_schedule(Consistency::AppliedMin(0)).await?;
             // Only a showtime whose seats are followed learns of a corrected plan from an event.
-            let query = DirectoryQuery::Showtime(showtime.id());
             if age < Duration::MAX
-                && let DirectoryAnswer::Showtime(Some(record)) =
-                    showtime.cluster.ask_directory(&query, Consistency::AppliedMin(0)).await?
+                && let Some(record) =
+                    showtime.cluster.ask(GetShowtimeRecord(showtime.id()), Consistency::AppliedMin(0)).await?
             {
                 showtime.record_seat_map_version(record.seat_map_version);
             }
@@ -120,9 +119,9 @@ impl Showtime {
         let listed = self.read_listing(consistency).await;
         let found = match self.info.room {
             None if self.id().is_round() => Ok(self.round_schedule()),
-            None => self.cluster.showtime_schedule(self.id(), consistency).await,
-            Some(_) => self.cluster.rooms(&DirectoryQuery::RoomOfRun(self.id()), consistency).await.map(|mut rooms| {
-                let room = rooms.pop()?;
+            None => self.cluster.ask(GetSchedule(self.id()), consistency).await,
+            Some(_) => self.cluster.ask(GetRoomOfRun(self.id()), consistency).await.map(|room| {
+                let room = room?;
                 let venue = VenueDetails { name: room.settings.name.clone(), ..self.schedule().venue.clone() };
                 Some(Box::new(ShowtimeSchedule { starts_at: room.ends_at(), moved: None, venue }))
             }),
@@ -143,7 +142,7 @@ impl Showtime {
     }
 
     pub(crate) async fn read_terms(&self, consistency: Consistency) -> Result<(), ServiceError> {
-        let found = self.cluster.showtime_terms(self.id(), consistency).await?;
+        let found = self.cluster.ask(GetTerms(self.id()), consistency).await?;
         let mut copy = self.mutable.terms.lock();
         copy.read_at = Some(Instant::now());
         let version = |it: &ShowtimeTerms| (it.earlier.len(), it.cancellation.is_some(), it.updated_at);

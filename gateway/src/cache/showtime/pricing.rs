@@ -10,8 +10,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    CategoryPrice, HoldId, LineId, Places, PriceList, PricingOptions, ReturnTerms, ShowtimeId, ShowtimeOptions,
-    TicketTypeId,
+    CategoryPrice, GetPricingDetails, GetPricingOptions, GetReturnTerms, HoldId, LineId, Places, PriceList,
+    PricingOptions, ReturnTerms, ShowtimeId, ShowtimeOptions, TicketTypeId,
 };
 
 /// Limits the age of the options of a showtime whose events this gateway does not follow.
@@ -74,7 +74,7 @@ impl Showtime {
     pub(crate) async fn pricing_options(&self) -> Result<Arc<PricingOptions>, ServiceError> {
         self.pricing
             .pricing
-            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.pricing_options(id).await?)) }))
+            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.read(GetPricingOptions(id)).await?)) }))
             .await
     }
 
@@ -82,13 +82,15 @@ impl Showtime {
     pub(crate) async fn options(&self) -> Result<Arc<ShowtimeOptions>, ServiceError> {
         self.pricing
             .options
-            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.pricing_details(id).await?.options)) }))
+            .get(self, |cluster, id| {
+                Box::pin(async move { Ok(Arc::new(cluster.read(GetPricingDetails(id)).await?.options)) })
+            })
             .await
     }
 
     /// The same, uncached.
     pub(crate) async fn options_now(&self) -> Result<ShowtimeOptions, ServiceError> {
-        Ok(self.cluster.pricing_details(self.id()).await?.options)
+        Ok(self.cluster.read(GetPricingDetails(self.id())).await?.options)
     }
 
     /// What a place costs now. In a rush, a tier sells out faster than the status expires, so its count is read anew.
@@ -120,7 +122,7 @@ impl Showtime {
         Ok(*self
             .pricing
             .returns
-            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.return_terms(id).await?)) }))
+            .get(self, |cluster, id| Box::pin(async move { Ok(Arc::new(cluster.read(GetReturnTerms(id)).await?)) }))
             .await?)
     }
 

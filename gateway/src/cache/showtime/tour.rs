@@ -7,8 +7,8 @@ use std::sync::Arc;
 use vestibule_api::bodies::tours::dates_on_sale;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BallotStatus, DateStatus, GroupId, Millis, QueueState, RoundStatus, SaleStatus, ShowtimeId, ShowtimeSchedule,
-    ShowtimeState, TourDate, TourListing, TourStatus,
+    BallotStatus, DateStatus, GetTour, GroupId, Millis, QueueState, RoundStatus, SaleStatus, ShowtimeId,
+    ShowtimeSchedule, ShowtimeState, TourDate, TourListing, TourStatus,
 };
 
 /// How long the queue tickets of a round last while its tour has no date.
@@ -82,7 +82,7 @@ impl Showtime {
     pub(super) async fn read_listing(&self, consistency: Consistency) -> Result<(), ServiceError> {
         if let Some(tour) = self.id().tour()
             && !self.id().is_rehearsal()
-            && let Some(listing) = self.cluster.tour_listing(tour, consistency).await?
+            && let Some(listing) = self.cluster.ask(GetTour(tour), consistency).await?
         {
             let mut known = self.listing.lock();
             // Dates are never removed, so a shorter list comes from a replica that lags.

@@ -2,7 +2,7 @@
 
 use super::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
-use vestibule_engine::{SaleStatus, ShardAnswer, ShardQuery, ShowtimeView, codec, fingerprint};
+use vestibule_engine::{GetDraw, SaleStatus, ShowtimeView, codec, fingerprint};
 
 impl Showtime {
     /// The seed of the draw, as of log index `index`. A draw always changes the state or the entrants, so only then is it read.
@@ -20,9 +20,8 @@ impl Showtime {
         {
             return Ok(known.draw_seed);
         }
-        let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
-        let found = self.cluster.find_in_shard(self.group(), &ShardQuery::Draw(self.id()), index, pick).await?;
-        Ok(found.ok_or_else(no_such_showtime)?.0.bundle.map(|bundle| bundle.seed))
+        let found = self.cluster.find(GetDraw(self.id()), index).await?;
+        Ok(found.ok_or_else(no_such_showtime)?.bundle.map(|bundle| bundle.seed))
     }
 
     /// A hash of what the waiting page shows, but its script cannot update from the status.

@@ -30,7 +30,7 @@ use vestibule_api::Code;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{
     BUYER_LEN_MAX, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome, Places, Timestamp,
-    is_same_email,
+    is_same_email, order_part,
 };
 use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::views::{
@@ -313,11 +313,20 @@ pub(super) fn render_order(
     Box::pin(async move {
         let app = visit.app.clone();
         visit.path = path_of(id);
-        let (here, refunded) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
-        let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
-        let priced = with_retry(|| app.ctx.priced_lines_of(&here)).await?;
+        let parts = (
+            order_part::Payments,
+            order_part::PricedLines,
+            order_part::Lines,
+            order_part::Account,
+            order_part::Counter,
+            order_part::Notes,
+        );
+        let (here, refunded, (payments, priced, lines, account, counter, notes)) =
+            with_retry(|| app.ctx.get_organisation_order_with(caller, id, parts)).await?;
+        let found = with_retry(|| app.bank_transfers.payment_status_of(&here, (*payments).clone())).await?;
+        let priced = here.resolve_prices(priced).await;
         let OrderWithShowtime { order, name, showtime } = here;
-        let consent = with_retry(|| app.ctx.order_accounts(vec![id])).await?.remove(&id).and_then(|it| it.consent);
+        let consent = account.consent;
         let venue_zone = showtime.schedule().venue.time_zone.clone();
         let consent = consent.map(|(at, text)| MarketingConsent { given_at: moment(at, venue_zone.as_deref()), text });
         let cached_event = load_event(&app, &showtime).await;
@@ -336,14 +345,9 @@ pub(super) fn render_order(
         history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
         let is_unbooked = extras.rejected_booking.is_some();
         let mut corrections = corrections_view(&found);
-        corrections.balance = app
-            .counter
-            .get_account(caller, id)
-            .await
-            .ok()
-            .map(|it| [it.outstanding, it.shortfall, it.written_off].map(money));
+        corrections.balance = Some([account.outstanding, account.shortfall, account.written_off].map(money));
         if order.state != OrderState::Completed || order.refund_due.amount > 0 {
-            corrections.cash_before = with_retry(|| app.counter.get_counter_account(id)).await?.cash;
+            corrections.cash_before = counter.cash;
         }
         let mut seller = Vec::new();
         if extras.shows_pro_forma
@@ -376,7 +380,6 @@ pub(super) fn render_order(
             has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
         };
         let is_refunded_before = extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
-        let notes = with_retry(|| app.back_office.list_order_notes(&order)).await?;
         let bounce = last_bounce(&notes, &order.email);
         visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
         let notes = notes.into_iter().filter_map(|note| note_view(note, &order, &history, &at)).collect();
@@ -399,7 +402,6 @@ pub(super) fn render_order(
             .collect();
         let receipts = receipts_view(&app, &order, &showtime, path_of(id), zone.as_deref(), extras.invoice_form).await;
         let heading = app.ctx.organisation_name(showtime.info.organisation).await;
-        let lines = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await?;
         let mut clerks = crate::services::ClerkNames::new();
         if !lines.counter.entries.is_empty() {
             let names = app.back_office.get_clerk_names(showtime.info.organisation);

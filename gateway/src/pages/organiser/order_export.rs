@@ -19,7 +19,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::time::time_text;
-use vestibule_engine::{OrderAccount, OrderId, OrderLines, ShowtimeId};
+use vestibule_engine::{OrderAccount, OrderId, OrderLines, ShowtimeId, order_part};
 use vestibule_web::Language;
 use vestibule_web::views::OrderStatusView;
 
@@ -42,7 +42,14 @@ pub(super) async fn export_orders(
     if !list.is_complete {
         return Err(ServiceError::TooManyOrders.into());
     }
-    let lines = with_retry(|| app.ctx.get_all_priced_lines(&list.orders)).await?;
+    let ids = || list.orders.iter().map(|it| it.order.order).collect();
+    let details = with_retry(|| app.ctx.read_orders(ids(), (order_part::PricedLines, order_part::Account))).await?;
+    let mut lines = BTreeMap::new();
+    let mut accounts = BTreeMap::new();
+    for (id, (priced, account)) in details {
+        lines.extend(priced.map(|priced| (id, *priced)));
+        accounts.insert(id, *account);
+    }
     let mut performances = BTreeMap::new();
     let mut checked_in = BTreeMap::new();
     for OrderWithShowtime { order, showtime, .. } in &list.orders {
@@ -53,7 +60,6 @@ pub(super) async fn export_orders(
             entry.insert([shown.title, starts.unwrap_or_default().strftime("%Y-%m-%d %H:%M").to_string()]);
         }
     }
-    let accounts = with_retry(|| app.ctx.order_accounts(list.orders.iter().map(|it| it.order.order).collect())).await?;
     let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(Some(&list.zone)));
     let name = slug(&format!("{} {today}", export_text("orders", "file", language)));
     let consenting =

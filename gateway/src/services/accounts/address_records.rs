@@ -12,8 +12,8 @@ use std::sync::Arc;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AddressRecords, ExactAddress, GroupId, LeaveWaitlist, ReceivedTransfer, RequestId, ShardCommand, WaitlistEntry,
-    canonical_email, is_same_email, without_subaddress,
+    AddressRecords, ExactAddress, GetAddressRecords, GroupId, InGroup, LeaveWaitlist, ReceivedTransfer, RequestId,
+    ShardCommand, WaitlistEntry, canonical_email, is_same_email, without_subaddress,
 };
 
 /// How many groups are queried concurrently.
@@ -100,7 +100,9 @@ impl AccountService {
         address: ExactAddress,
         consistency: Consistency,
     ) -> Vec<(GroupId, Result<AddressRecords, CallError>)> {
-        let query = |group| async move { (group, self.ctx.cluster.address_records(group, address, consistency).await) };
+        let query = |group| async move {
+            (group, self.ctx.cluster.ask(InGroup(group, GetAddressRecords(address)), consistency).await)
+        };
         stream::iter(groups).map(query).buffered(GROUP_CONCURRENCY).collect().await
     }
 

@@ -11,9 +11,8 @@ use std::time::Duration;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, IdentityAnswer, IdentityCommand,
-    IdentityQuery, MemberRole, Millis, OrganisationId, Outcome, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery,
-    Timestamp, UserId,
+    AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GetAddressOrders, GetErasures, GetTeam, GetUnforgotten,
+    GroupId, IdentityCommand, MemberRole, Millis, OrganisationId, Outcome, ShowtimeId, StaffCommand, Timestamp, UserId,
 };
 
 /// The delay after a show starts until its invitation codes and gate records are erased. If the organisation has a
@@ -103,7 +102,7 @@ impl AccountService {
             if self
                 .ctx
                 .cluster
-                .team(*organisation)
+                .read(GetTeam(*organisation))
                 .await?
                 .members
                 .values()
@@ -173,8 +172,8 @@ impl AccountService {
         at: Timestamp,
     ) -> Result<ErasureProgress, ServiceError> {
         let ShardResponses { answers, mut is_complete } =
-            self.sessions.query_identity_shards(&IdentityQuery::Orders(address), Consistency::Linearizable).await?;
-        let with_orders = answers.into_iter().filter(|(_, answer)| *answer != IdentityAnswer::Orders(Vec::new()));
+            self.sessions.query_identity_shards(GetAddressOrders(address), Consistency::Linearizable).await?;
+        let with_orders = answers.into_iter().filter(|(_, orders)| !orders.is_empty());
         let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
         for (group, records) in
             self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await
@@ -221,15 +220,11 @@ impl AccountService {
     pub(crate) async fn list_erasures(&self, only_pending: bool) -> Result<Vec<(Timestamp, Erasure)>, ServiceError> {
         let mut all = Vec::new();
         loop {
-            match self
-                .ctx
-                .cluster
-                .ask_staff(StaffQuery::Erasures(all.last().copied(), only_pending), Consistency::Linearizable)
-                .await?
-            {
-                StaffAnswer::Erasures(page) if !page.is_empty() => all.extend(page),
-                _ => return Ok(all),
+            let page = self.ctx.cluster.read(GetErasures(all.last().copied(), only_pending)).await?;
+            if page.is_empty() {
+                return Ok(all);
             }
+            all.extend(page);
         }
     }
 
@@ -248,15 +243,9 @@ impl AccountService {
             .collect();
         let ShardResponses { answers, .. } = self
             .sessions
-            .query_identity_shards(
-                &IdentityQuery::Unforgotten(months.keys().copied().collect()),
-                Consistency::AppliedMin(0),
-            )
+            .query_identity_shards(GetUnforgotten(months.keys().copied().collect()), Consistency::AppliedMin(0))
             .await?;
-        let shows: Vec<_> = answers
-            .into_iter()
-            .flat_map(|(_, it)| if let IdentityAnswer::Unforgotten(shows) = it { shows } else { Vec::new() })
-            .collect();
+        let shows: Vec<_> = answers.into_iter().flat_map(|(_, shows)| shows).collect();
         let starts = if shows.is_empty() {
             BTreeMap::new()
         } else {

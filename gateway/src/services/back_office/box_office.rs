@@ -16,9 +16,9 @@ use std::cmp::Reverse;
 use std::collections::btree_map::{BTreeMap, Entry};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, CorrectEmail, CorrectionOption, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState,
-    OrderView, OrganisationId, ReceiptFilter, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    Timestamp,
+    BoughtView, CorrectEmail, CorrectionOption, GetOrdersWithOldCodes, GetReceipts, GetTicket, GroupId, InGroup,
+    OrderFilter, OrderId, OrderKey, OrderNote, OrderState, OrderView, OrganisationId, ReceiptFilter, RenameOrder,
+    SeatId, ShardCommand, ShowtimeId, Timestamp, order_part,
 };
 use vestibule_notifications::links::parse_order_number;
 use vestibule_payments::bank::reference;
@@ -155,7 +155,7 @@ impl BackOfficeService {
         let mut filter =
             ReceiptFilter { organisation, showtime, until: Timestamp(u64::MAX), ..ReceiptFilter::default() };
         loop {
-            let page = self.ctx.cluster.receipts(group, filter).await?;
+            let page = self.ctx.cluster.read(InGroup(group, GetReceipts(filter))).await?;
             let found = page.receipts.iter().find(|it| it.number.eq_ignore_ascii_case(text));
             if found.is_some() || page.next.is_none() {
                 return Ok(found.map(|it| it.order));
@@ -213,7 +213,10 @@ impl BackOfficeService {
             let limit = (limit - found.len()) as u32;
             let filter = OrderFilter { before: Some(group_cursor), limit, ..filter.clone() };
             let (orders, next) = match has_old_codes {
-                true => self.ctx.cluster.orders_with_old_codes(group_cursor.group(), filter, key).await?,
+                true => {
+                    let query = GetOrdersWithOldCodes(Box::new(filter), key.clone());
+                    self.ctx.cluster.read(InGroup(group_cursor.group(), query)).await?
+                }
                 false => self.ctx.cluster.orders_by_key(group_cursor.group(), filter, key).await?,
             };
             found.extend(orders);
@@ -260,16 +263,13 @@ impl BackOfficeService {
 
     /// The change history of an order, oldest first. Access to the order must already have been checked.
     pub(crate) async fn list_order_notes(&self, order: &OrderView) -> Result<Vec<OrderNote>, ServiceError> {
-        Ok(self.ctx.cluster.order_notes(order.order).await?)
+        self.ctx.read_order(order.order, order_part::Notes).await
     }
 
     /// The buyer's queue position, if the sale had a queue.
     pub(crate) async fn buyer_queue_position(&self, order: &OrderView) -> Option<u64> {
-        let query = ShardQuery::Ticket { showtime: order.showtime, number: order.ticket? };
-        match self.ctx.cluster.ask_shard(order.order.group(), &query, Consistency::AppliedMin(0)).await {
-            Ok((ShardAnswer::Ticket(ticket), _)) => ticket?.place,
-            _ => None,
-        }
+        let query = GetTicket { showtime: order.showtime, number: order.ticket? };
+        self.ctx.cluster.ask(query, Consistency::AppliedMin(0)).await.ok()??.place
     }
 
     /// Updates an order's email address, buyer name, or both. A new address replaces the ticket link and entry codes.

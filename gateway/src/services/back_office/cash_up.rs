@@ -6,7 +6,6 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
-use crate::services::context::orders::by_group;
 use crate::services::payments::outflows::handed_over;
 use crate::services::sessions::api_key_auth::KeyId;
 use crate::tokens::Caller;
@@ -15,8 +14,8 @@ use jiff::civil::Date;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::{kind_name, method_name};
 use vestibule_engine::{
-    CounterAccount, CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, Currency, GroupId, Money,
-    OrderAccount, OrderId, OrganisationId, ShowtimeId, UserId,
+    CounterAccount, CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, Currency, GetCounterEntries, GetTeam,
+    GroupId, InGroup, Money, OrderAccount, OrderId, OrganisationId, ShowtimeId, UserId, order_part,
 };
 use vestibule_web::Language;
 
@@ -223,12 +222,15 @@ impl BackOfficeService {
             }
         }
         entries.sort_by_key(|entry| entry.at);
-        let orders: Vec<OrderId> = entries.iter().map(|it| it.order).collect();
-        let accounts = self.ctx.order_accounts(orders.clone()).await?;
+        let mut orders: Vec<OrderId> = entries.iter().map(|it| it.order).collect();
+        orders.sort_unstable();
+        orders.dedup();
+        let mut accounts = BTreeMap::new();
         let mut counter_accounts = BTreeMap::new();
-        for ids in by_group(orders) {
-            let found = self.ctx.cluster.counter_accounts(ids[0].group(), &ids).await?;
-            counter_accounts.extend(found.into_iter().map(|it| (it.order, it)));
+        for (id, (account, counter)) in self.ctx.read_orders(orders, (order_part::Account, order_part::Counter)).await?
+        {
+            accounts.insert(id, *account);
+            counter_accounts.insert(id, counter);
         }
         let showtimes = entries.iter().map(|entry| entry.showtime).collect();
         let titles = self.showtime_titles(showtimes).await;
@@ -250,7 +252,7 @@ impl BackOfficeService {
     ) -> Result<Vec<CounterEntry>, ServiceError> {
         let mut entries = Vec::new();
         loop {
-            let page = self.ctx.cluster.counter_entries(group, filter).await?;
+            let page = self.ctx.cluster.read(InGroup(group, GetCounterEntries(filter))).await?;
             entries.extend(page.entries);
             filter.after = page.next;
             if page.next.is_none() || entries.len() > ENTRIES_MAX {
@@ -261,7 +263,7 @@ impl BackOfficeService {
 
     /// Access to the organisation must already have been checked.
     pub(crate) async fn get_clerk_names(&self, organisation: OrganisationId) -> Result<ClerkNames, ServiceError> {
-        let team = self.ctx.cluster.team(organisation).await?;
+        let team = self.ctx.cluster.read(GetTeam(organisation)).await?;
         let members = team.members.iter().map(|(&user, member)| {
             (user, if member.name.trim().is_empty() { member.email.clone() } else { member.name.clone() })
         });

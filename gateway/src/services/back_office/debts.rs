@@ -8,8 +8,9 @@ use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeMap;
 use vestibule_api::bodies::orders::contact_email;
-use vestibule_cluster::Consistency;
-use vestibule_engine::{DueRefund, GroupId, Money, MoneyFilter, MoneyView, OrderId, OrganisationId, PaymentId};
+use vestibule_engine::{
+    DueRefund, GetMoneyDue, GroupId, InGroup, Money, MoneyFilter, MoneyView, OrderId, OrganisationId, PaymentId,
+};
 
 /// The maximum number of debts in a list.
 const DEBTS_MAX: usize = 200_000;
@@ -63,7 +64,7 @@ impl BackOfficeService {
         let mut all = Vec::new();
         let mut filter = MoneyFilter { owed_by: Some(organisation), ..MoneyFilter::default() };
         loop {
-            let page = self.ctx.cluster.money_due(group, filter, Consistency::Linearizable).await?;
+            let page = self.ctx.cluster.read(InGroup(group, GetMoneyDue(filter))).await?;
             for view in page.orders {
                 all.extend(self.debts_of_order(organisation, view));
             }

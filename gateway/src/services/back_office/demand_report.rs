@@ -9,7 +9,7 @@ use crate::common::time_zones;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::sync::Arc;
-use vestibule_engine::{Demand, FunnelStage, ShowtimeId, Timestamp};
+use vestibule_engine::{Demand, FunnelStage, GetDemand, ShowtimeId, Timestamp};
 use vestibule_web::Language;
 
 /// The maximum number of showtimes in a comparison.
@@ -44,7 +44,7 @@ impl BackOfficeService {
     pub(crate) async fn get_demand_report(&self, caller: Caller, id: ShowtimeId) -> Result<DemandReport, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let cached_event = self.ctx.cached_event(showtime.info.event).await?;
-        let demand = self.ctx.cluster.demand(id).await?.ok_or_else(no_such_showtime)?;
+        let demand = self.ctx.cluster.read(GetDemand(id)).await?.ok_or_else(no_such_showtime)?;
         let (_, amounts) = self.get_showtime_totals(caller, id).await?;
         Ok(DemandReport { showtime, cached_event, demand, amounts })
     }

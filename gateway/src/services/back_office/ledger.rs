@@ -14,8 +14,8 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    BY_TRANSFER, BY_WRITE_OFF, Currency, LedgerFilter, LedgerLine, Millis, Money, OrganisationId, ShowtimeId,
-    Timestamp, TransactionKind,
+    BY_TRANSFER, BY_WRITE_OFF, Currency, GetLedger, InGroup, LedgerFilter, LedgerLine, Millis, Money, OrganisationId,
+    ShowtimeId, Timestamp, TransactionKind,
 };
 use vestibule_payments::bank::payout::{self, Comparison, Row, Verdict};
 use vestibule_payments::bank::reference;
@@ -232,7 +232,7 @@ impl BackOfficeService {
             let mut filter = LedgerFilter { organisation, from, until, before: None };
             let mut lines = Vec::new();
             loop {
-                let (page, next) = self.ctx.cluster.ledger(group, filter).await?;
+                let (page, next) = self.ctx.cluster.read(InGroup(group, GetLedger(filter))).await?;
                 lines.extend(page);
                 filter.before = next;
                 if next.is_none() || lines.len() > LINES_MAX {

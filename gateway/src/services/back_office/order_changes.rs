@@ -8,7 +8,8 @@ use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeMap;
 use std::fmt;
-use vestibule_engine::{ChangePosition, GroupId, OrderChanges, Timestamp};
+use vestibule_cluster::CallError;
+use vestibule_engine::{ChangePosition, GetOrderChanges, GroupId, InGroup, OrderChanges, Timestamp};
 
 /// One page of changed orders.
 pub(crate) struct ChangedOrders {
@@ -70,11 +71,16 @@ impl BackOfficeService {
             })?,
             None => ChangeCursor { since, positions: BTreeMap::new() },
         };
-        let pages: Vec<OrderChanges> = stream::iter(self.ctx.organisation_groups(organisation).await?)
-            .map(|group| self.ctx.cluster.order_changes(group, organisation, cursor.position_in(group), limit))
+        let pages: Vec<Option<OrderChanges>> = stream::iter(self.ctx.organisation_groups(organisation).await?)
+            .map(|group| {
+                let query = GetOrderChanges { organisation, after: cursor.position_in(group), limit };
+                self.ctx.cluster.read(InGroup(group, query))
+            })
             .buffered(CONCURRENCY)
             .try_collect()
             .await?;
+        // A group that waits for its first raise has no list yet.
+        let pages = pages.into_iter().collect::<Option<Vec<_>>>().ok_or(CallError::Upgrading)?;
         let has_more = pages.iter().any(|page| page.has_more);
         let mut changed: Vec<_> = pages.into_iter().flat_map(|page| page.orders).collect();
         let has_more = has_more || changed.len() > limit as usize;

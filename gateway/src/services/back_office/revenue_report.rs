@@ -14,8 +14,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, LineId, LineState, Money, OrderFilter, OrderId, OrderLine, OrderLines, OrderState, OrderView, Places,
-    ShowtimeId, Timestamp,
+    BoughtView, GetOrders, GetWriteOffs, InGroup, LineId, LineState, Money, OrderFilter, OrderId, OrderLine,
+    OrderState, OrderView, Places, ShowtimeId, Timestamp, order_part,
 };
 use vestibule_web::Language;
 
@@ -63,24 +63,24 @@ impl BackOfficeService {
         let mut filter = OrderFilter { organisation, showtime: Some(id), limit: PAGE_LEN, ..OrderFilter::default() };
         let mut report = RevenueReport { showtime, entries: Vec::new() };
         let now = self.ctx.clock.now();
-        let write_offs = self.ctx.cluster.write_offs(id).await?;
+        let write_offs = self.ctx.cluster.read(GetWriteOffs(id)).await?;
         for _ in 0..PAGES_MAX {
-            let (orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
+            let (orders, next) = self.ctx.cluster.read(InGroup(id.group(), GetOrders(filter.clone()))).await?;
             // Read the prices after the orders, so that they cover every order.
             report.showtime.read_terms(Consistency::Linearizable).await?;
             let terms = report.showtime.terms();
             let was_sold =
                 |it: &&BoughtView| it.order.state == OrderState::Completed || it.refunded != Places::default();
             let sold: Vec<OrderId> = orders.iter().filter(was_sold).map(|it| it.order.order).collect();
-            let lines = self.ctx.cluster.priced_orders(id.group(), &sold).await?;
-            let lines: BTreeMap<OrderId, OrderLines> = lines.into_iter().map(|it| (it.order, it)).collect();
-            let returned: Vec<OrderId> =
-                orders.iter().filter(|it| it.refunded != Places::default()).map(|it| it.order.order).collect();
-            let accounts = self.ctx.cluster.order_accounts(id.group(), &returned).await?;
-            let mut refunds: BTreeMap<_, _> = accounts.into_iter().map(|it| (it.order, it.refunds)).collect();
+            let mut details = self.ctx.read_orders(sold, (order_part::PricedLines, order_part::Account)).await?;
             for BoughtView { order, refunded, .. } in &orders {
-                let refunds = refunds.remove(&order.order).unwrap_or_default();
-                let entries = match lines.get(&order.order) {
+                let (lines, mut refunds) =
+                    details.remove(&order.order).map(|(lines, account)| (lines, account.refunds)).unwrap_or_default();
+                // Refunds count only if the page shows places that they took back.
+                if *refunded == Places::default() {
+                    refunds.clear();
+                }
+                let entries = match &lines {
                     Some(lines) => entries_at_line_prices(order, &lines.lines, &refunds, now),
                     None => {
                         let kept = (order.state == OrderState::Completed).then_some(&order.places);
@@ -101,7 +101,7 @@ impl BackOfficeService {
                 };
                 let entry = |(Entry { at, kind, category, seats, totals }, ticket_type)| RevenueEntry {
                     ticket_type,
-                    promo_code: lines.get(&order.order).and_then(|it| it.promo_code.clone()).unwrap_or_default(),
+                    promo_code: lines.as_ref().and_then(|it| it.promo_code.clone()).unwrap_or_default(),
                     day: time_zones::day(at, &zone),
                     channel: order.channel.clone(),
                     category,

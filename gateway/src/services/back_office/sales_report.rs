@@ -19,9 +19,10 @@ use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::Consistency;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{
-    BlockView, BoughtView, Calls, ENDED_BLOCK_REASON, Money, OrderFilter, OrderId, OrderLine, OrderState,
-    PLAN_BLOCK_REASON, PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer,
-    ShardQuery, ShowtimeId, Timestamp, plain,
+    BlockView, BoughtView, Calls, ENDED_BLOCK_REASON, GetCalls, GetCheckInCounts, GetOrders, GetPricingOptions,
+    GetSales, GetSalesBreakdown, GetSalesValues, GetSeats, InGroup, Money, OrderFilter, OrderId, OrderLine, OrderState,
+    PLAN_BLOCK_REASON, PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShowtimeId,
+    Timestamp, order_part, plain,
 };
 use vestibule_web::Language;
 
@@ -112,8 +113,8 @@ impl BackOfficeService {
         );
         let days = days_until(self.ctx.clock.now(), &zone)?;
         let starts = days.iter().map(|(_, at)| *at).collect();
-        let (found, worth) =
-            self.ctx.cluster.sales_values(showtime.id(), starts).await?.ok_or_else(no_such_showtime)?;
+        let query = GetSalesValues { showtime: showtime.id(), days: starts };
+        let (found, worth) = self.ctx.cluster.read(query).await?.ok_or_else(no_such_showtime)?;
         let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
             let day = days.get(sold.day as usize)?.0;
             let category = usize::from(sold.category.0);
@@ -143,9 +144,9 @@ impl BackOfficeService {
         id: ShowtimeId,
     ) -> Result<ShowtimeBreakdown, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let sales = self.ctx.cluster.sales_breakdown(id).await?.ok_or_else(no_such_showtime)?;
+        let sales = self.ctx.cluster.read(GetSalesBreakdown(id)).await?.ok_or_else(no_such_showtime)?;
         // Read the types after the sales, so that they cover every ticket.
-        let pricing = self.ctx.cluster.pricing_options(id).await?;
+        let pricing = self.ctx.cluster.read(GetPricingOptions(id)).await?;
         Ok(ShowtimeBreakdown { showtime, sales, pricing })
     }
 
@@ -155,21 +156,18 @@ impl BackOfficeService {
         showtime: &Showtime,
         begins: Vec<Timestamp>,
     ) -> Result<SalesView, ServiceError> {
-        Ok(self.ctx.cluster.sales(showtime.id(), begins).await?)
+        Ok(self.ctx.cluster.read(GetSales { showtime: showtime.id(), days: begins }).await?.unwrap_or_default())
     }
 
     /// The number of queue tickets called over time. `None` before the queue opens.
     pub(crate) async fn get_queue_call_history(&self, id: ShowtimeId) -> Result<Option<Calls>, ServiceError> {
-        Ok(self.ctx.cluster.calls(id).await?)
+        Ok(self.ctx.cluster.read(GetCalls(id)).await?)
     }
 
     /// The state of every seat, as one byte each: see [`SeatsView`](vestibule_engine::SeatsView).
     pub(crate) async fn get_seat_states(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<u8>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        match self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await? {
-            (ShardAnswer::Seats(Some(seats)), _) => Ok(seats.states),
-            _ => Err(no_such_showtime()),
-        }
+        Ok(self.ctx.cluster.read(GetSeats(id)).await?.ok_or_else(no_such_showtime)?.states)
     }
 
     /// A showtime's guests and their seats.
@@ -191,10 +189,11 @@ impl BackOfficeService {
         };
         let mut list = Vec::new();
         for queries in 1.. {
-            let (mut orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
+            let (mut orders, next) = self.ctx.cluster.read(InGroup(id.group(), GetOrders(filter.clone()))).await?;
             if is_cancelled {
                 // Staff still need to reach those who had tickets at the cancellation.
-                let mut accounts = self.ctx.order_accounts(orders.iter().map(|it| it.order.order).collect()).await?;
+                let ids = orders.iter().map(|it| it.order.order).collect();
+                let mut accounts = self.ctx.read_orders(ids, order_part::Account).await?;
                 orders.retain_mut(|BoughtView { order, .. }| {
                     let places = accounts.remove(&order.order).and_then(|it| it.cancelled_places);
                     places.map(|it| order.places = it).is_some() || order.state == OrderState::Completed
@@ -225,9 +224,9 @@ impl BackOfficeService {
         let options = self.ctx.pricing_options(&showtime).await?;
         if !options.types.is_empty() || options.has_promo_codes {
             let ids: Vec<OrderId> = list.iter().map(|guest| guest.order).collect();
-            let priced = self.ctx.cluster.priced_orders(id.group(), &ids).await?;
+            let priced = self.ctx.read_priced_lines(ids).await?;
             let mut types: BTreeMap<_, _> = priced
-                .iter()
+                .values()
                 .map(|it| (it.order, (count_ticket_types(&it.lines), it.promo_code.clone().unwrap_or_default())))
                 .collect();
             for guest in &mut list {
@@ -252,7 +251,7 @@ impl BackOfficeService {
     /// For each order with transfers, the places of the valid passes that the buyer no longer has.
     async fn find_sent_places(&self, id: ShowtimeId) -> Result<BTreeMap<OrderId, Places>, ServiceError> {
         let read = |order| async move {
-            let lines = self.ctx.cluster.order_lines(order).await?.map(|it| it.lines).unwrap_or_default();
+            let lines = self.ctx.read_order(order, order_part::Lines).await?.lines;
             let sent = lines.iter().filter(|line| line.state.is_valid() && !line.shows_code_to(PassHolder::Buyer));
             Ok((order, sent.map(|line| line.line_id).collect()))
         };
@@ -265,7 +264,7 @@ impl BackOfficeService {
         let mut all = BTreeMap::new();
         let mut next = Some(0);
         while let Some(from) = next {
-            let page = self.ctx.cluster.check_in_counts(id, from).await?;
+            let page = self.ctx.cluster.read(GetCheckInCounts(id, from)).await?;
             all.extend(page.0.into_iter().map(|(order, count)| (order, i64::from(count))));
             next = page.1;
         }

@@ -4,7 +4,7 @@ use super::service::BackOfficeService;
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use std::ops::{Add, AddAssign};
-use vestibule_engine::{Currency, Money, OrderState, OrderView, Report, ShowtimeId};
+use vestibule_engine::{Currency, GetWriteOffs, Money, OrderState, OrderView, Report, ShowtimeId};
 
 /// Amounts of one currency, in minor units. Everything else is a part of `gross`, and the parts do not overlap.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -112,7 +112,7 @@ impl BackOfficeService {
         let unallocated = unallocated.min(owed);
         let gross = report.captured.amount;
         let refunded = report.refunded.amount;
-        let write_offs = self.ctx.cluster.write_offs(id).await?;
+        let write_offs = self.ctx.cluster.read(GetWriteOffs(id)).await?;
         let written_off = write_offs.iter().fold(0, |sum: i64, it| sum.saturating_add(it.amount));
         let totals = Totals { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0, written_off };
         let amounts = totals.amounts(report.captured.currency);

@@ -4,7 +4,7 @@ use super::service::BackOfficeService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::tokens::Caller;
 use vestibule_cluster::CallError;
-use vestibule_engine::{RequestId, StaffCommand, UnmatchedPayment};
+use vestibule_engine::{GetUnmatchedPayments, RequestId, StaffCommand, UnmatchedPayment};
 
 impl BackOfficeService {
     /// Up to 200 unresolved payments with their public ids, oldest first.
@@ -12,7 +12,7 @@ impl BackOfficeService {
         &self,
         caller: Caller,
     ) -> Result<Vec<(String, UnmatchedPayment)>, ServiceError> {
-        let mut payments = self.ctx.cluster.unmatched_payments(caller.organiser()?.organisation()?).await?;
+        let mut payments = self.ctx.cluster.read(GetUnmatchedPayments(caller.organiser()?.organisation()?)).await?;
         payments.sort_by_key(|payment| payment.begun_at);
         Ok(payments.into_iter().map(|payment| (format!("{:016x}", payment.id()), payment)).collect())
     }

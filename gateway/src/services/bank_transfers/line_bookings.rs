@@ -10,7 +10,10 @@ use crate::services::payments::card_payments::payment_id;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::hex::hex;
-use vestibule_engine::{GroupId, Money, MoneyView, OrderId, OrganisationId, PaymentHistory, PaymentId, REFERENCES_MAX};
+use vestibule_engine::{
+    GetReferenced, GroupId, InGroup, Money, MoneyView, OrderId, OrganisationId, PaymentHistory, PaymentId,
+    REFERENCES_MAX,
+};
 
 /// How many groups or orders are read, or lines booked, concurrently.
 pub(super) const CONCURRENCY: usize = 16;
@@ -117,8 +120,8 @@ impl BankTransferService {
             let mut found = Vec::new();
             for chunk in lines.chunks(REFERENCES_MAX) {
                 let references: Vec<_> = chunk.iter().map(|line| share_reference(line, number)).collect();
-                let answers =
-                    stream::iter(groups.to_vec()).map(|group| self.ctx.cluster.referenced(group, references.clone()));
+                let answers = stream::iter(groups.to_vec())
+                    .map(|group| self.ctx.cluster.read(InGroup(group, GetReferenced(references.clone()))));
                 for answer in answers.buffered(CONCURRENCY).try_collect::<Vec<_>>().await? {
                     found.extend(chunk.iter().zip(answer).filter_map(|(line, it)| Some((line.clone(), it?))));
                 }

@@ -4,7 +4,7 @@ use super::service::BankTransferService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::services::context::write_result::IntoWriteResult;
 use std::collections::BTreeMap;
-use vestibule_engine::{Currency, DirectoryCommand, OrganisationId, PutSetting, RequestId, Secret};
+use vestibule_engine::{Currency, DirectoryCommand, GetSettings, OrganisationId, PutSetting, RequestId, Secret};
 use vestibule_payments::bank::statement::{DateFormat, Mapping};
 
 const SETTING: &str = "statement-mappings";
@@ -81,7 +81,7 @@ impl BankTransferService {
         &self,
         organisation: OrganisationId,
     ) -> Result<Vec<(String, Mapping)>, ServiceError> {
-        let setting = self.ctx.cluster.settings(organisation).await?.remove(SETTING);
+        let setting = self.ctx.cluster.read(GetSettings(organisation)).await?.remove(SETTING);
         Ok(setting.and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or_default())
     }
 

@@ -18,9 +18,9 @@ use vestibule_api::rights::Scope;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId, PaymentId,
-    Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter, Refusal, RequestId, SetTransferDeadline,
-    ShardCommand, ShowtimeId, Timestamp, TransferTerms,
+    AwaitTransferUntil, BoughtView, GetProfiles, InGroup, Money, MoneyView, OfferTransfer, OrderId, OrderState,
+    OrganisationId, PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter, Refusal,
+    RemembersRequest, RequestId, SetTransferDeadline, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -61,7 +61,7 @@ impl BankTransferService {
         consistency: Consistency,
     ) -> Result<Profile, ServiceError> {
         let of = ProfileOf::Organisation(organisation);
-        Ok(self.ctx.cluster.profiles(vec![of], consistency).await?.remove(&of).unwrap_or_default())
+        Ok(self.ctx.cluster.ask(GetProfiles(vec![of]), consistency).await?.remove(&of).unwrap_or_default())
     }
 
     /// A sale's bank transfer terms, and whether the caller's organisation has a bank account.
@@ -174,6 +174,15 @@ impl BankTransferService {
         let view = self.payments.get_order_transactions(loaded.order.order).await?;
         let (view, is_current) =
             if should_poll { self.payments.poll_payment_for_buyer(view).await? } else { (view, true) };
+        Ok(OrderPaymentStatus { is_current, ..self.payment_status_of(loaded, view).await? })
+    }
+
+    /// The payment status that an order's transactions show.
+    pub(crate) async fn payment_status_of(
+        &self,
+        loaded: &OrderWithShowtime,
+        view: MoneyView,
+    ) -> Result<OrderPaymentStatus, ServiceError> {
         let order = &view.order;
         let mut transfer = None;
         if view.payment_history.awaits_transfer && order.state == OrderState::PendingPayment {
@@ -185,7 +194,7 @@ impl BankTransferService {
             });
         }
         let repayment = self.payments.next_refund_status(loaded.showtime.info.organisation, &view);
-        Ok(OrderPaymentStatus { view, transfer, repayment, is_current })
+        Ok(OrderPaymentStatus { view, transfer, repayment, is_current: true })
     }
 
     /// Noon on `day` in the organisation's time zone. For `None`, or if noon is still ahead, the engine uses its own
@@ -256,7 +265,8 @@ impl BankTransferService {
             tender.ok_or(ServiceError::LacksScope(Scope::Money))?;
             self.check_clerk_payout(&loaded, refund, amount).await?;
         }
-        if !self.ctx.cluster.remembers(id.group(), key.request_id(&*self.ctx.ids, caller.user)).await? {
+        let request = key.request_id(&*self.ctx.ids, caller.user);
+        if !self.ctx.cluster.read(InGroup(id.group(), RemembersRequest(request))).await? {
             let outflow =
                 Outflow { order: Some(id), refunded: Some(amount), was_due: true, tender, ..Outflow::default() };
             outflow.authorise(&self.payments, caller, &loaded.showtime).await?;

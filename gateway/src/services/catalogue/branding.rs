@@ -8,7 +8,7 @@ use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use bytes::Bytes;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{OrganisationId, Profile, ProfileOf, PutPicture, ShardCommand};
+use vestibule_engine::{GetProfiles, OrganisationId, Profile, ProfileOf, PutPicture, ShardCommand};
 use vestibule_notifications::{LOGO_EVENT, LOGO_FIELD};
 use vestibule_web::views::Brand;
 
@@ -59,7 +59,8 @@ impl CatalogueService {
         organisation: OrganisationId,
         consistency: Consistency,
     ) -> Result<Option<PictureName>, ServiceError> {
-        let profiles = self.ctx.cluster.profiles(vec![ProfileOf::Organisation(organisation)], consistency).await?;
+        let profiles =
+            self.ctx.cluster.ask(GetProfiles(vec![ProfileOf::Organisation(organisation)]), consistency).await?;
         Ok(profiles.values().next().and_then(logo_name))
     }
 }

@@ -14,11 +14,11 @@ use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use bytes::Bytes;
-use vestibule_cluster::{Applied, Consistency};
+use vestibule_cluster::Applied;
 use vestibule_engine::{
-    AccountNotice, AmendVenue, ChangeProfile, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, FirstCommand,
-    GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, Refusal, RequestId,
-    ShardCommand, UserId, VenueDetails, VenueId, venue_digest,
+    AccountNotice, AmendVenue, ChangeProfile, DirectoryCommand, EventId, FirstCommand, GetPricingDetails, GetProfiles,
+    GetVenueDetails, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, Refusal,
+    RequestId, ShardCommand, UserId, VenueDetails, VenueId, venue_digest,
 };
 use vestibule_payments::bank::payee;
 
@@ -153,7 +153,7 @@ pub(crate) struct VenueChange {
 
 impl CatalogueService {
     async fn read_profile(&self, of: ProfileOf) -> Result<Profile, ServiceError> {
-        Ok(self.ctx.cluster.profiles(vec![of], Consistency::Linearizable).await?.remove(&of).unwrap_or_default())
+        Ok(self.ctx.cluster.read(GetProfiles(vec![of])).await?.remove(&of).unwrap_or_default())
     }
 
     pub(crate) async fn get_event_profile(&self, event: OwnEvent) -> Result<Profile, ServiceError> {
@@ -176,9 +176,7 @@ impl CatalogueService {
         id: VenueId,
     ) -> Result<(VenueDetails, Profile), ServiceError> {
         let organiser = caller.organiser()?;
-        let answer =
-            self.ctx.cluster.ask_directory(&DirectoryQuery::VenueDetails(id), Consistency::Linearizable).await?;
-        let DirectoryAnswer::VenueDetails(Some(venue)) = answer else { return Err(Refusal::NoSuchVenue.into()) };
+        let venue = self.ctx.cluster.read(GetVenueDetails(id)).await?.ok_or(Refusal::NoSuchVenue)?;
         organiser.require_owner(venue.organisation)?;
         Ok((*venue, self.read_profile(ProfileOf::Venue(id)).await?))
     }
@@ -212,7 +210,7 @@ impl CatalogueService {
             if end.max(now) >= event.end_of(record.starts_at, record.venue) {
                 continue;
             }
-            let windows = self.ctx.cluster.pricing_details(record.showtime).await?.options.windows;
+            let windows = self.ctx.cluster.read(GetPricingDetails(record.showtime)).await?.options.windows;
             if windows.iter().any(|it| it.from >= end) {
                 return Err(out_of_bounds(
                     LENGTH_FIELD,
@@ -278,7 +276,7 @@ impl CatalogueService {
         request: RequestId,
     ) -> Result<(), ServiceError> {
         let of = vec![ProfileOf::Organisation(organisation)];
-        let stored = self.ctx.cluster.profiles(of, vestibule_cluster::Consistency::Linearizable).await?;
+        let stored = self.ctx.cluster.read(GetProfiles(of)).await?;
         let stored = stored.into_values().next().unwrap_or_default();
         let before = |name: &str| stored.get(name).cloned().unwrap_or_default();
         audit_notes::action("bank");

@@ -13,11 +13,10 @@ use serde_json::value::RawValue;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_cluster::Consistency;
 use vestibule_engine::plan::{self, Answers, ExtraArea, PlanProblems, Question};
 use vestibule_engine::{
-    ChangeProfile, CreateVenue, DescribeVenue, DirectoryCommand, Outcome, Profile, ProfileOf, SeatMap, Timestamp,
-    VenueDetails, VenueId,
+    ChangeProfile, CreateVenue, DescribeVenue, DirectoryCommand, GetProfiles, GetVenues, Outcome, Profile, ProfileOf,
+    SeatMap, Timestamp, VenueDetails, VenueId,
 };
 use vestibule_seatlist::{CategoryPrice, ListedTicketType};
 
@@ -186,7 +185,7 @@ impl CatalogueService {
         venues: &[VenueId],
     ) -> Result<BTreeMap<VenueId, Timestamp>, ServiceError> {
         let wanted = venues.iter().copied().map(ProfileOf::Venue).collect();
-        let profiles = self.ctx.cluster.profiles(wanted, Consistency::Linearizable).await?;
+        let profiles = self.ctx.cluster.read(GetProfiles(wanted)).await?;
         let created_at = |&venue: &VenueId| {
             Some((venue, Timestamp(profiles.get(&ProfileOf::Venue(venue))?.get(CREATED_AT_FIELD)?.parse().ok()?)))
         };
@@ -195,7 +194,7 @@ impl CatalogueService {
 
     /// The venues of the caller's organisation.
     pub(crate) async fn list_own_venues(&self, caller: Caller) -> Result<Vec<VenueDetails>, ServiceError> {
-        Ok(self.ctx.cluster.venues(caller.organiser()?.organisation()?).await?)
+        Ok(self.ctx.cluster.read(GetVenues(caller.organiser()?.organisation()?)).await?)
     }
 }
 

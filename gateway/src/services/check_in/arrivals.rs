@@ -6,7 +6,7 @@ use crate::common::error::{ServiceError, no_such_showtime};
 use crate::tokens::Caller;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use vestibule_engine::{CheckIn, DoorCounts, ShowtimeId, Timestamp};
+use vestibule_engine::{CheckIn, DoorCounts, GetArrivals, ShowtimeId, Timestamp};
 
 const CONFLICTS_MAX: usize = 200;
 
@@ -33,7 +33,7 @@ impl CheckInService {
     pub(crate) async fn get_arrivals(&self, caller: Caller, id: ShowtimeId) -> Result<ArrivalsReport, ServiceError> {
         let mut report = ArrivalsReport::default();
         for showtime in self.admitted_showtimes(caller, id).await? {
-            let arrivals = *self.ctx.cluster.arrivals(showtime.id()).await?.ok_or_else(no_such_showtime)?;
+            let arrivals = *self.ctx.cluster.read(GetArrivals(showtime.id())).await?.ok_or_else(no_such_showtime)?;
             report.sold += arrivals.sold;
             report.arrived += arrivals.arrived;
             report.inside += arrivals.inside;

@@ -10,7 +10,9 @@ use std::sync::Arc;
 use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineShowtimeBody, OfflineTicketTypeBody};
 use vestibule_api::bodies::pass_terms::OfflineNamesBody;
 use vestibule_api::bodies::runs::{DoorListBody, OfflineWindowBody};
-use vestibule_engine::{LineState, ListedPass, ShowtimeId, TicketTypeId};
+use vestibule_engine::{
+    GetLeadBookers, GetPasses, GetPricingDetails, GetPricingOptions, LineState, ListedPass, ShowtimeId, TicketTypeId,
+};
 
 /// The maximum number of queries per showtime. Each query reads a bounded number of orders.
 const QUERIES_MAX: usize = 20_000;
@@ -36,7 +38,7 @@ impl CheckInService {
         let mut names = Vec::new();
         for id in ids {
             // This comes before the passes, so that guests of an ended window never count for the next one.
-            let details = self.ctx.cluster.pricing_details(id).await?;
+            let details = self.ctx.cluster.read(GetPricingDetails(id)).await?;
             let showtime = self.ctx.cache.showtime(id).await?;
             windows.extend(OfflineWindowBody::list(id, &details, &showtime.layout.map));
             showtimes.push(self.read_listed_passes(id).await?);
@@ -54,7 +56,7 @@ impl CheckInService {
         let mut bookers = Vec::new();
         let mut from = 0;
         for _ in 0..QUERIES_MAX {
-            let page = self.ctx.cluster.lead_bookers(id, from).await?;
+            let page = self.ctx.cluster.read(GetLeadBookers(id, from)).await?;
             bookers.extend(page.bookers);
             let Some(next) = page.next else { return Ok(OfflineNamesBody::new(id, bookers)) };
             from = next;
@@ -66,7 +68,7 @@ impl CheckInService {
         let mut encoder = PassEncoder::default();
         let mut from = 0;
         for _ in 0..QUERIES_MAX {
-            let page = self.ctx.cluster.pass_page(id, from).await?.ok_or_else(no_such_showtime)?;
+            let page = self.ctx.cluster.read(GetPasses { showtime: id, from }).await?.ok_or_else(no_such_showtime)?;
             for ListedPass { order, line_id, generation, state, is_inside, ticket_type, .. } in page.passes {
                 encoder.push(order.counter(), line_id.0, status(ticket_type, generation, state, is_inside))?;
             }
@@ -74,9 +76,9 @@ impl CheckInService {
                 let showtime_id = id.to_string();
                 let canceled = page.is_cancelled;
                 // The types are read last, so that they include the type of every pass.
-                let types = self.ctx.cluster.pricing_options(id).await?.types.into_iter();
+                let types = self.ctx.cluster.read(GetPricingOptions(id)).await?.types.into_iter();
                 let mut types: Vec<_> = types.map(|it| (it.name, it.condition)).collect();
-                let former = self.ctx.cluster.pricing_details(id).await?.former_types;
+                let former = self.ctx.cluster.read(GetPricingDetails(id)).await?.former_types;
                 if !former.is_empty() {
                     types.resize(vestibule_engine::TICKET_TYPES_MAX, Default::default());
                 }

@@ -8,7 +8,7 @@ use crate::services::sessions::account_store::is_refusal;
 use crate::services::sessions::api_key_auth::{KeyId, scanner_key_expiry};
 use crate::tokens::{AuthSource, Caller};
 use vestibule_api::rights::Scope;
-use vestibule_engine::{Refusal, ShowtimeId, TeamChange, Timestamp};
+use vestibule_engine::{GetTeam, Refusal, ShowtimeId, TeamChange, Timestamp};
 
 /// A paired device.
 pub(crate) struct Scanner {
@@ -62,7 +62,7 @@ impl CheckInService {
     /// The devices whose keys have not expired, sorted by door.
     pub(crate) async fn list_scanners(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<Scanner>, ServiceError> {
         let organisation = self.ctx.get_own_showtime(caller, id).await?.1.info.organisation;
-        let keys = self.ctx.cluster.team(organisation).await?.keys;
+        let keys = self.ctx.cluster.read(GetTeam(organisation)).await?.keys;
         let now = self.ctx.clock.now();
         let mut ids = self.ctx.cache.former_ids(id).await?;
         ids.push(id);

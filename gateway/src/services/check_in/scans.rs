@@ -12,7 +12,7 @@ use vestibule_api::rights::Scope;
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
     CheckIn, LineId, OrderId, Outcome, RecordScans, SCANS_MAX, Scan, ScanAction, ScanResult, ShardCommand, ShowtimeId,
-    TicketTypeId, fingerprint,
+    TicketTypeId, fingerprint, order_part,
 };
 use vestibule_notifications::pass_verifier::PassVerifier;
 
@@ -50,7 +50,7 @@ impl ScanDecision {
         let mut place = PassPlace::new(&showtime.layout, order, line_id);
         if result.ticket_type != TicketTypeId::FULL_PRICE {
             // The line has the type as it was sold.
-            let lines = cluster.order_lines(order).await?.map(|it| it.lines).unwrap_or_default();
+            let lines = cluster.order(order, order_part::Lines).await?.map(|it| it.lines).unwrap_or_default();
             if let Some(it) = lines.iter().find(|it| it.line_id == line_id) {
                 place = place.map(|place| place.with_type(&it.type_name, &it.condition));
             }
@@ -146,7 +146,7 @@ impl CheckInService {
         if showtimes.len() == 1 || showtimes.iter().all(|showtime| showtime.group() != order.group()) {
             return Ok(None);
         }
-        Ok(self.ctx.cluster.order_lines(order).await?.map(|lines| lines.showtime))
+        Ok(self.ctx.cluster.order(order, order_part::Lines).await?.map(|lines| lines.showtime))
     }
 }
 

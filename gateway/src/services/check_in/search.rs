@@ -8,8 +8,10 @@ use crate::common::validation::normalise_search;
 use crate::services::inventory::seat_notation;
 use crate::tokens::Caller;
 use vestibule_api::bodies::orders::contact_email;
-use vestibule_cluster::Consistency;
-use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderId, OrderState, PassHolder, SeatId, ShowtimeId};
+use vestibule_engine::{
+    BoughtView, ExactAddress, GetAddressRecords, GetOrders, InGroup, OrderFilter, OrderId, OrderState, PassHolder,
+    SeatId, ShowtimeId, order_part,
+};
 use vestibule_notifications::links::parse_order_number;
 
 const TEXT_LEN_MIN: usize = 2;
@@ -72,7 +74,7 @@ impl CheckInService {
                 if senders.contains(&order.order) && !order.email.eq_ignore_ascii_case(text) {
                     continue;
                 }
-                let Some(lines) = self.ctx.cluster.order_lines(order.order).await? else { continue };
+                let Some(lines) = self.ctx.cluster.order(order.order, order_part::Lines).await? else { continue };
                 let mut meant = Vec::from_iter(
                     (1..).zip(&lines.lines).filter(|(at, _)| position.flatten().is_none_or(|it| it == *at)),
                 );
@@ -95,12 +97,12 @@ impl CheckInService {
     async fn find_received_passes(&self, showtime: &Showtime, email: &str) -> Result<Vec<FoundPass>, ServiceError> {
         let cluster = &self.ctx.cluster;
         let address = ExactAddress::of(email);
-        let records = cluster.address_records(showtime.group(), address, Consistency::Linearizable).await?;
+        let records = cluster.read(InGroup(showtime.group(), GetAddressRecords(address))).await?;
         let received = records.transfers.into_iter().filter(|it| it.showtime == showtime.id() && it.is_current);
         let mut found = Vec::new();
         for it in received.take(ORDERS_MAX) {
             let holder = PassHolder::Recipient(it.transfer.number);
-            let all = cluster.order_lines(it.order).await?;
+            let all = cluster.order(it.order, order_part::Lines).await?;
             let mut lines = all.iter().flat_map(|all| &all.lines);
             let Some(line) = lines.find(|line| line.holder == holder && line.state.is_valid()) else { continue };
             found.extend(PassPlace::new(&showtime.layout, it.order, line.line_id).map(|place| FoundPass {
@@ -136,7 +138,7 @@ impl CheckInService {
                 before,
                 limit: (limit - found.len()) as u32,
             };
-            let (orders, next) = self.ctx.cluster.orders(showtime.group(), filter).await?;
+            let (orders, next) = self.ctx.cluster.read(InGroup(showtime.group(), GetOrders(filter))).await?;
             found.extend(orders);
             before = next;
             if before.is_none() {

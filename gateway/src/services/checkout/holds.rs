@@ -20,10 +20,11 @@ use crate::services::inventory::seat_request::SeatRequest;
 use crate::tokens::{Caller, Grant};
 use futures::FutureExt;
 use std::sync::Arc;
-use vestibule_cluster::{Applied, Consistency};
+use vestibule_cluster::Applied;
 use vestibule_engine::{
-    ChangeHold, Denial, ExtendHold, HoldAnswer, HoldId, HoldView, HoldWithLatestTicket, Outcome, Refusal, ReleaseHold,
-    RequestId, SeatChoice, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
+    ChangeHold, Denial, ExtendHold, GetHold, GetHolder, HoldAnswer, HoldId, HoldView, HoldWithLatestTicket, InGroup,
+    Outcome, Refusal, ReleaseHold, RemembersRequest, RequestId, SeatChoice, ShardCommand, ShowtimeId, TicketNumber,
+    UserId,
 };
 
 /// A hold with its showtime, which provides seat labels and prices.
@@ -149,10 +150,12 @@ impl CheckoutService {
         if let SeatChoice::Named(seats) = &choice
             && !needs_accessible
             && let Err(error) = self.sales.check_accessible_seats(caller, showtime, seats).await
-            // The seats may have become reserved after the first attempt, and a retry must get the original response.
-            && !self.ctx.cluster.remembers(showtime.group(), key.request_id(&*self.ctx.ids, caller.user)).await?
         {
-            return Err(error);
+            // The seats may have become reserved after the first attempt, and a retry must get the original response.
+            let request = key.request_id(&*self.ctx.ids, caller.user);
+            if !self.ctx.cluster.read(InGroup(showtime.group(), RemembersRequest(request))).await? {
+                return Err(error);
+            }
         }
         Ok(choice)
     }
@@ -162,8 +165,8 @@ impl CheckoutService {
         if self.ctx.cache.check_group(id.group(), no_such_hold).await.is_err() {
             return Ok(None);
         }
-        match self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await? {
-            (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) => Ok(Some(hold.showtime)),
+        match self.ctx.cluster.read(GetHold(id)).await? {
+            HoldAnswer::Live(hold) => Ok(Some(hold.showtime)),
             _ => Ok(None),
         }
     }
@@ -175,7 +178,7 @@ impl CheckoutService {
         self.ctx.cache.check_group(id.group(), no_such_hold).await?;
         let holder = match self.ctx.cache.holder(id) {
             Some(holder) => Some(holder),
-            None => self.ctx.cluster.holder(id).await?,
+            None => self.ctx.cluster.read(GetHolder(id)).await?,
         };
         // Checked here because the engine's refusal would reveal that another user's hold has ended.
         match holder {
@@ -189,15 +192,13 @@ impl CheckoutService {
     /// A live hold of the caller.
     pub(crate) async fn get_hold(&self, caller: Caller, id: HoldId) -> Result<HoldWithShowtime, ServiceError> {
         let user = self.require_hold_owner(caller, id).await?;
-        let query = ShardQuery::Hold(id);
-        let (answer, _) = self.ctx.cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
-        match answer {
-            ShardAnswer::Hold(HoldAnswer::Live(hold)) if hold.user == user && caller.covers_showtime(hold.showtime) => {
+        match self.ctx.cluster.read(GetHold(id)).await? {
+            HoldAnswer::Live(hold) if hold.user == user && caller.covers_showtime(hold.showtime) => {
                 let showtime = self.ctx.cache.showtime(hold.showtime).await?;
                 showtime.ensure_prices(id, &hold.places, hold.total).await;
                 Ok(HoldWithShowtime { hold, showtime })
             }
-            ShardAnswer::Hold(HoldAnswer::Gone) => Err(ServiceError::HoldGone),
+            HoldAnswer::Gone => Err(ServiceError::HoldGone),
             _ => Err(no_such_hold()),
         }
     }

@@ -1,9 +1,9 @@
 //! Order documents: PDF tickets and calendar files.
 
 use super::service::CheckoutService;
-use crate::common::error::{ServiceError, no_such_order};
+use crate::common::error::ServiceError;
 use crate::tokens::Caller;
-use vestibule_engine::{BoughtView, OrderId, OrderState, PassRefusal, Refusal};
+use vestibule_engine::{BoughtView, OrderId, OrderState, PassRefusal, Refusal, order_part};
 use vestibule_notifications::File;
 use vestibule_web::Language;
 
@@ -28,8 +28,8 @@ impl CheckoutService {
         if !matches!(kind, OrderDocumentKind::Calendar) && loaded.order.state == OrderState::Completed {
             self.audit_code_read(caller, &loaded).await?;
         }
-        self.render_order_document(&*self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, kind, language)
-            .await
+        let bought = self.ctx.read_order(id, order_part::Bought).await?;
+        self.render_order_document(&bought, kind, language).await
     }
 
     /// Renders a document for an order whose access has already been checked, for example through a ticket link.

@@ -7,7 +7,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::tokens::Caller;
 use vestibule_engine::{
-    BUYER_CORRECTIONS_MAX, CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView,
+    BUYER_CORRECTIONS_MAX, CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView, order_part,
 };
 
 impl CheckoutService {
@@ -16,7 +16,7 @@ impl CheckoutService {
         if order.state != OrderState::PendingPayment {
             return Ok(false);
         }
-        let notes = self.ctx.cluster.order_notes(order.order).await?;
+        let notes = self.ctx.read_order(order.order, order_part::Notes).await?;
         let corrections = notes.iter().filter(|note| matches!(note.change, OrderChanged::Readdressed { .. }));
         Ok(corrections.count() < BUYER_CORRECTIONS_MAX)
     }

@@ -9,7 +9,7 @@ use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_engine::{BoughtView, CancelOrder, OrderId, ShardCommand, ShowtimeId};
+use vestibule_engine::{BoughtView, CancelOrder, OrderId, ShardCommand, ShowtimeId, order_part};
 
 impl CheckoutService {
     /// An order of the caller or the caller's organisation.
@@ -56,7 +56,7 @@ impl CheckoutService {
             && bought.order.state != vestibule_engine::OrderState::Completed
             && bought.refunded == Default::default()
         {
-            let view = self.ctx.cluster.order_payments(id).await?;
+            let view = self.ctx.cluster.order(id, order_part::Payments).await?;
             if view.is_some_and(|view| view.payment_history.transactions.iter().any(|it| it.is_reversed())) {
                 bought.refunded = bought.order.places.clone();
             }

@@ -7,7 +7,7 @@ use crate::services::inventory::ticket_choices::ticket_types_by_line;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::bodies::quotes::TicketChoice;
-use vestibule_engine::{HoldId, Quote, QuoteRequest, ResourceId, TicketSelection};
+use vestibule_engine::{GetHolder, GetQuote, HoldId, Quote, QuoteRequest, ResourceId, TicketSelection};
 
 impl CheckoutService {
     /// Resolves the seats and areas that `tickets` names in the showtime of the caller's hold. The hold may have ended,
@@ -23,7 +23,7 @@ impl CheckoutService {
         self.require_hold_owner(caller, hold).await?;
         let holder = match self.ctx.cache.holder(hold) {
             Some(holder) => holder,
-            None => self.ctx.cluster.holder(hold).await?.ok_or_else(no_such_hold)?,
+            None => self.ctx.cluster.read(GetHolder(hold)).await?.ok_or_else(no_such_hold)?,
         };
         let showtime = self.ctx.cache.showtime(holder.showtime).await?;
         Ok((TicketSelection { types: ticket_types_by_line(tickets, &showtime.layout)?, promo_code }, showtime))
@@ -39,7 +39,8 @@ impl CheckoutService {
         let caller = self.sessions.resolve_acting_user(caller, ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
         let attempt = self.begin_promo_attempt(caller, user, selection.promo_code.as_deref())?;
-        let quote = self.ctx.cluster.quote(QuoteRequest { hold, user, selection }).await;
+        let quote =
+            self.ctx.cluster.quote(GetQuote(Box::new(QuoteRequest { hold, user, selection }))).await.map(|it| *it);
         quote.map_err(ServiceError::from).inspect_err(|error| attempt.fail(error))
     }
 }

@@ -8,7 +8,9 @@ use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::payments::hosted_payments::{HostedPayment, PaymentStage};
 use crate::tokens::Caller;
-use vestibule_engine::{OrderId, OrganisationId, PaymentId, RETURN_URL_LEN_MAX, SetReturnUrl, ShardCommand};
+use vestibule_engine::{
+    GetTeam, OrderId, OrganisationId, PaymentId, RETURN_URL_LEN_MAX, SetReturnUrl, ShardCommand, order_part,
+};
 
 fn without_query(url: &str) -> &str {
     url.split_once('?').map_or(url, |(before, _)| before)
@@ -41,7 +43,7 @@ impl CheckoutService {
                 format!("expected a percent-encoded URL of at most {RETURN_URL_LEN_MAX} bytes, with no fragment");
             return Err(out_of_bounds("returnUrl", reason));
         }
-        let team = self.ctx.cluster.team(organisation).await?;
+        let team = self.ctx.cluster.read(GetTeam(organisation)).await?;
         let now = self.ctx.clock.now();
         let mut allowed = team.keys.values().filter(|key| now < key.ends_at).flat_map(|key| &key.redirect_uris);
         if allowed.any(|uri| without_query(uri) == without_query(url)) {
@@ -60,7 +62,7 @@ impl CheckoutService {
         payment: PaymentId,
     ) -> Result<Option<String>, ServiceError> {
         self.ctx.cache.check_group(order.group(), no_such_order).await?;
-        let stored = self.ctx.get_shop_data(vec![order]).await?.remove(&order).and_then(|data| data.return_url);
+        let stored = self.ctx.cluster.order(order, order_part::Shop).await?.and_then(|data| data.return_url);
         Ok(stored.filter(|(of, _)| *of == payment).map(|(_, url)| url))
     }
 }

@@ -6,7 +6,9 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use vestibule_engine::{AmendOrder, BoughtView, OrderAmendment, OrderId, Outcome, RenewLink, ShardCommand};
+use vestibule_engine::{
+    AmendOrder, BoughtView, GetLinkGeneration, OrderAmendment, OrderId, Outcome, RenewLink, ShardCommand, order_part,
+};
 
 impl CheckoutService {
     /// The link code for an order of the caller or the caller's organisation.
@@ -23,7 +25,7 @@ impl CheckoutService {
 
     /// Access to the order must already have been checked.
     pub(crate) async fn current_ticket_link_code(&self, id: OrderId) -> Result<String, ServiceError> {
-        let generation = self.ctx.cluster.link_generation(id).await?.ok_or_else(no_such_order)?;
+        let generation = self.ctx.cluster.read(GetLinkGeneration(id)).await?.ok_or_else(no_such_order)?;
         Ok(self.ctx.link_key().await?.code(id, generation))
     }
 
@@ -57,9 +59,9 @@ impl CheckoutService {
     pub(crate) async fn open_ticket_link(&self, typed: &str) -> Result<(Box<BoughtView>, String), ServiceError> {
         let key = self.ctx.link_key().await?;
         let (id, generation) = key.read(typed).ok_or_else(no_such_order)?;
-        if self.ctx.cluster.link_generation(id).await?.ok_or_else(no_such_order)? != generation {
+        if self.ctx.cluster.read(GetLinkGeneration(id)).await?.ok_or_else(no_such_order)? != generation {
             return Err(ServiceError::LinkReplaced);
         }
-        Ok((self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, key.code(id, generation)))
+        Ok((self.ctx.read_order(id, order_part::Bought).await?, key.code(id, generation)))
     }
 }

@@ -9,8 +9,8 @@ use futures::{StreamExt, TryStreamExt, stream};
 
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    ApplyChanges, DirectoryAnswer, DirectoryQuery, DocumentDetails, FirstCommand, Job, OrganisationId, Refusal,
-    RequestId, ShowtimeChange, ShowtimeRecord,
+    ApplyChanges, DocumentDetails, FirstCommand, GetPricingDetails, GetPricingOptions, GetVenueDetails, Job,
+    OrganisationId, Refusal, RequestId, ShowtimeChange, ShowtimeRecord,
 };
 
 const CONCURRENCY: usize = 16;
@@ -24,13 +24,7 @@ impl Context {
     ) -> BoxFuture<'a, Result<Box<DocumentDetails>, ServiceError>> {
         Box::pin(async move {
             let event = self.find_event(record.event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
-            let DirectoryAnswer::VenueDetails(Some(venue)) = self
-                .cluster
-                .ask_directory(&DirectoryQuery::VenueDetails(record.venue), Consistency::Linearizable)
-                .await?
-            else {
-                return Err(Refusal::NoSuchVenue.into());
-            };
+            let venue = self.cluster.read(GetVenueDetails(record.venue)).await?.ok_or(Refusal::NoSuchVenue)?;
             let mut it = Box::<DocumentDetails>::default();
             it.title = event.details.title;
             it.starts_at = record.starts_at;
@@ -121,8 +115,8 @@ impl Context {
         job: Option<u64>,
     ) -> Result<(), ServiceError> {
         let id = record.showtime;
-        if job.is_none() && self.cluster.pricing_details(id).await?.documents.is_some()
-            || self.cluster.pricing_options(id).await?.tax.is_none()
+        if job.is_none() && self.cluster.read(GetPricingDetails(id)).await?.documents.is_some()
+            || self.cluster.read(GetPricingOptions(id)).await?.tax.is_none()
         {
             return Ok(());
         }

@@ -6,11 +6,11 @@ use crate::common::error::{ServiceError, unexpected};
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
-    ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Gate, Job, JobOption, OrganisationId,
-    Outcome, Refusal, RequestId, Sale, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TierChoices, Timestamp,
-    TourLimit, TypeLimits, UserId, VenueId,
+    ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Gate, GetJobsFrom, Job, JobOption,
+    OrganisationId, Outcome, Refusal, RequestId, Sale, ShardCommand, ShowtimeChange, ShowtimeId, TicketType,
+    TierChoices, Timestamp, TourLimit, TypeLimits, UserId, VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
@@ -211,7 +211,7 @@ impl Context {
 
     /// An organisation's unfinished jobs, oldest first.
     pub(in crate::services) async fn jobs_of(&self, organisation: OrganisationId) -> Result<Vec<Job>, CallError> {
-        let mut jobs = self.cluster.jobs_from(organisation, Consistency::Linearizable).await?;
+        let mut jobs = self.cluster.read(GetJobsFrom(organisation)).await?;
         jobs.retain(|job| job.organisation == organisation);
         Ok(jobs)
     }

@@ -5,7 +5,8 @@ use super::service::Context;
 use crate::common::error::ServiceError;
 use futures::future::BoxFuture;
 use std::collections::BTreeMap;
-use vestibule_engine::{GroupId, LineId, LineState, OrderId, OrderLine, OrderLines, Places, TicketType};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{LineId, LineState, OrderId, OrderLine, OrderLines, Places, TicketType, order_part};
 
 impl Context {
     /// The lines of those orders whose prices may differ from their holds' list prices. Afterwards, the list prices of
@@ -15,18 +16,13 @@ impl Context {
         orders: &'a [OrderWithShowtime],
     ) -> BoxFuture<'a, Result<BTreeMap<OrderId, OrderLines>, ServiceError>> {
         Box::pin(async move {
-            let mut uncertain: BTreeMap<GroupId, Vec<OrderId>> = BTreeMap::new();
+            let mut uncertain = Vec::new();
             for loaded in orders {
                 if !has_list_prices(loaded).await {
-                    uncertain.entry(loaded.order.order.group()).or_default().push(loaded.order.order);
+                    uncertain.push(loaded.order.order);
                 }
             }
-            let mut found = BTreeMap::new();
-            for (group, ids) in uncertain {
-                for lines in self.cluster.priced_orders(group, &ids).await? {
-                    found.insert(lines.order, lines);
-                }
-            }
+            let found = self.read_priced_lines(uncertain).await?;
             for OrderWithShowtime { order, showtime, .. } in orders {
                 if !found.contains_key(&order.order) {
                     showtime.ensure_prices(order.hold, &order.places, order.total).await;
@@ -42,17 +38,25 @@ impl Context {
     }
 
     /// Like [`Self::get_priced_lines`], but also for orders whose ticket types cost as much as the full price.
-    pub(crate) async fn get_all_priced_lines(
+    pub(crate) async fn read_priced_lines(
         &self,
-        orders: &[OrderWithShowtime],
+        ids: Vec<OrderId>,
     ) -> Result<BTreeMap<OrderId, OrderLines>, ServiceError> {
-        let mut groups = BTreeMap::<GroupId, Vec<OrderId>>::new();
-        let mut found = BTreeMap::new();
-        orders.iter().for_each(|it| groups.entry(it.showtime.group()).or_default().push(it.order.order));
-        for (group, ids) in groups {
-            found.extend(self.cluster.priced_orders(group, &ids).await?.into_iter().map(|it| (it.order, it)));
+        let found = self.cluster.orders(ids, order_part::PricedLines, Consistency::Linearizable).await?;
+        Ok(found.into_iter().filter_map(|(id, lines)| Some((id, *lines?))).collect())
+    }
+}
+
+impl OrderWithShowtime {
+    /// Like [`Context::priced_lines_of`], given the order's [`PricedLines`](order_part::PricedLines).
+    pub(crate) async fn resolve_prices(&self, priced: Option<Box<OrderLines>>) -> Option<OrderLines> {
+        if let Some(lines) = priced
+            && !has_list_prices(self).await
+        {
+            return Some(*lines);
         }
-        Ok(found)
+        self.showtime.ensure_prices(self.order.hold, &self.order.places, self.order.total).await;
+        None
     }
 }
 

@@ -10,9 +10,10 @@ use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, BuyerHoldings, CorrectEmail, GroupId, OrderAccount, OrderId, OrderView, Outcome, Places, ShardCommand,
-    ShopData,
+    BoughtView, BuyerHoldings, CorrectEmail, GetHoldings, GetLinkGeneration, GroupId, InGroup, OrderId, OrderSelection,
+    OrderView, Outcome, Places, ShardCommand, order_part,
 };
 
 /// An order with its showtime, which provides seat labels. For its prices, see [`Context::get_priced_lines`].
@@ -34,17 +35,18 @@ impl OrderWithShowtime {
 const GROUP_CONCURRENCY: usize = 16;
 
 impl Context {
-    /// The accounts of orders in any groups.
-    pub(crate) async fn order_accounts(
+    /// Reads parts of orders in any groups. Access must already have been checked.
+    pub(crate) async fn read_orders<S: OrderSelection>(
         &self,
-        orders: Vec<OrderId>,
-    ) -> Result<BTreeMap<OrderId, OrderAccount>, ServiceError> {
-        let mut accounts = BTreeMap::new();
-        for ids in by_group(orders) {
-            accounts
-                .extend(self.cluster.order_accounts(ids[0].group(), &ids).await?.into_iter().map(|it| (it.order, it)));
-        }
-        Ok(accounts)
+        ids: Vec<OrderId>,
+        parts: S,
+    ) -> Result<BTreeMap<OrderId, S::Output>, ServiceError> {
+        Ok(self.cluster.orders(ids, parts, Consistency::Linearizable).await?.into_iter().collect())
+    }
+
+    /// Reads parts of an order. Access must already have been checked.
+    pub(crate) async fn read_order<S: OrderSelection>(&self, id: OrderId, parts: S) -> Result<S::Output, ServiceError> {
+        self.cluster.order(id, parts).await?.ok_or_else(no_such_order)
     }
 
     pub(in crate::services) fn with_showtime(
@@ -79,7 +81,7 @@ impl Context {
             return Err(no_such_order());
         }
         // Replacing an order's link ends every earlier link to it.
-        if caller.has_only_place_link() && self.cluster.link_generation(id).await? != Some(0) {
+        if caller.has_only_place_link() && self.cluster.read(GetLinkGeneration(id)).await? != Some(0) {
             return Err(ServiceError::LinkReplaced);
         }
         Ok(bought)
@@ -96,6 +98,21 @@ impl Context {
         Ok((loaded.require_organiser(caller)?, refunded))
     }
 
+    /// Like [`Self::get_organisation_order`], with more parts from the same read.
+    pub(crate) async fn get_organisation_order_with<S: OrderSelection>(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        parts: S,
+    ) -> Result<(OrderWithShowtime, Places, S::Output), ServiceError> {
+        caller.organiser()?;
+        self.cache.check_group(id.group(), no_such_order).await?;
+        let (bought, more) = self.read_order(id, (order_part::Bought, parts)).await?;
+        let BoughtView { order, refunded, name } = *bought;
+        let loaded = self.with_showtime(Box::new(order), name).await?;
+        Ok((loaded.require_organiser(caller)?, refunded, more))
+    }
+
     /// The caller's orders and queue positions across all showtimes, and whether the result is complete. Groups that
     /// have been unreachable for a long time are skipped.
     pub(crate) async fn get_buyer_holdings(&self, caller: Caller) -> Result<(BuyerHoldings, bool), ServiceError> {
@@ -103,7 +120,9 @@ impl Context {
         let mut all = BuyerHoldings::default();
         let mut is_complete = true;
         let groups = stream::iter(1..=self.cache.group_count().await?);
-        let mut answers = groups.map(|group| self.cluster.holdings(GroupId(group), user)).buffered(GROUP_CONCURRENCY);
+        let mut answers = groups
+            .map(|group| self.cluster.read(InGroup(GroupId(group), GetHoldings(user))))
+            .buffered(GROUP_CONCURRENCY);
         while let Some(answer) = answers.next().await {
             let found = match answer {
                 Err(error) if error.silent_for().is_some() => {
@@ -116,22 +135,6 @@ impl Context {
             all.places.extend(found.places.into_iter().filter(|&showtime| caller.covers_showtime(showtime)));
         }
         Ok((all, is_complete))
-    }
-
-    /// What shops have attached to these orders, at most 1,000 per group. Access must already have been checked.
-    pub(crate) async fn get_shop_data(
-        &self,
-        orders: Vec<OrderId>,
-    ) -> Result<BTreeMap<OrderId, ShopData>, ServiceError> {
-        let mut by_group: BTreeMap<GroupId, Vec<OrderId>> = BTreeMap::new();
-        orders.into_iter().for_each(|order| by_group.entry(order.group()).or_default().push(order));
-        let answers = stream::iter(by_group).map(|(group, orders)| self.cluster.shop_data(group, orders));
-        let mut answers = answers.buffered(GROUP_CONCURRENCY);
-        let mut all = BTreeMap::new();
-        while let Some(answer) = answers.next().await {
-            all.extend(answer?);
-        }
-        Ok(all)
     }
 
     /// Changes an order's email address, and sends the tickets, or the bank details of an awaited transfer, to the new one.
@@ -150,18 +153,11 @@ impl Context {
     pub(in crate::services) fn find_order(&self, id: OrderId) -> BoxFuture<'_, Result<Box<BoughtView>, ServiceError>> {
         Box::pin(async move {
             self.cache.check_group(id.group(), no_such_order).await?;
-            self.cluster.bought(id).await?.ok_or_else(no_such_order)
+            self.read_order(id, order_part::Bought).await
         })
     }
 }
 
 pub(in crate::services) fn extract_order(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
     if let Outcome::Ordered { order } = outcome { Ok(order) } else { Err(outcome) }
-}
-
-/// Splits orders into one list for each group, without duplicates. No list is empty.
-pub(in crate::services) fn by_group(mut orders: Vec<OrderId>) -> Vec<Vec<OrderId>> {
-    orders.sort_unstable();
-    orders.dedup();
-    orders.chunk_by(|one, other| one.group() == other.group()).map(<[_]>::to_vec).collect()
 }

@@ -7,8 +7,9 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccountNotice, AddressKey, Currency, DirectoryAnswer, DirectoryQuery, EventFilter, EventId, GroupId,
-    IdentityCommand, MoneyView, OrganisationId, ProfileOf, Refusal, RequestId, ShardCommand, ShowtimeRecord,
+    AccountNotice, AddressKey, Currency, EventFilter, EventId, GetCatalogue, GetEventShowtimes, GetEvents,
+    GetOrganisation, GetProfiles, GetVenues, GroupId, IdentityCommand, MoneyView, OrganisationId, ProfileOf, Refusal,
+    RequestId, ShardCommand, ShowtimeRecord,
 };
 
 /// The page size for reading an organisation's events.
@@ -55,10 +56,7 @@ impl Context {
         loop {
             let organisation = Some(organisation);
             let filter = EventFilter { organisation, after, limit: EVENTS_PAGE_LEN, ..EventFilter::default() };
-            let answer = self.cluster.ask_directory(&DirectoryQuery::Events(filter), Consistency::Linearizable).await?;
-            let DirectoryAnswer::Events { events, next } = answer else {
-                return Err(ServiceError::internal("unexpected response to the events query"));
-            };
+            let (events, next) = self.cluster.read(GetEvents(filter)).await?;
             all.extend(events.iter().map(|entry| entry.event));
             after = next;
             if after.is_none() {
@@ -71,10 +69,7 @@ impl Context {
         &self,
         event: EventId,
     ) -> Result<Vec<ShowtimeRecord>, ServiceError> {
-        match self.cluster.ask_directory(&DirectoryQuery::Showtimes(event), Consistency::Linearizable).await? {
-            DirectoryAnswer::Showtimes(showtimes) => Ok(showtimes),
-            _ => Err(ServiceError::internal("unexpected response to the showtimes query")),
-        }
+        Ok(self.cluster.read(GetEventShowtimes(event)).await?)
     }
 
     /// The group that stores an organisation's data that belongs to no showtime.
@@ -97,11 +92,7 @@ impl Context {
 
     /// An organisation's name, or `None` if it cannot be read from the directory.
     pub(crate) async fn organisation_name(&self, organisation: OrganisationId) -> Option<String> {
-        let query = DirectoryQuery::Organisation(organisation);
-        match self.cluster.ask_directory(&query, Consistency::AppliedMin(0)).await {
-            Ok(DirectoryAnswer::Organisation(organisation)) => organisation.map(|organisation| organisation.name),
-            _ => None,
-        }
+        Some(self.cluster.ask(GetOrganisation(organisation), Consistency::AppliedMin(0)).await.ok()??.name)
     }
 
     pub(in crate::services) async fn order_organisation(
@@ -119,7 +110,7 @@ impl Context {
         if let Some(zone) = self.organisation_profile_field(organisation, "timeZone").await? {
             return Ok(Some(zone));
         }
-        Ok(self.cluster.venues(organisation).await?.into_iter().find_map(|venue| venue.time_zone))
+        Ok(self.cluster.read(GetVenues(organisation)).await?.into_iter().find_map(|venue| venue.time_zone))
     }
 
     /// The currency in which an organisation keeps its books. Defaults to that of its first showtime.
@@ -142,20 +133,15 @@ impl Context {
         organisation: OrganisationId,
         name: &str,
     ) -> Result<Option<String>, ServiceError> {
-        let profiles = self.cluster.profiles(vec![ProfileOf::Organisation(organisation)], Consistency::Linearizable);
+        let profiles = self.cluster.read(GetProfiles(vec![ProfileOf::Organisation(organisation)]));
         Ok(profiles.await?.into_values().find_map(|mut profile| profile.remove(name)))
     }
 }
 
 /// From a linearizable read.
 async fn catalogue_version(ctx: &Context) -> Result<Option<CatalogueVersion>, ServiceError> {
-    let empty_page = DirectoryQuery::Catalogue { after: Some(EventId(u64::MAX)) };
-    match ctx.cluster.ask_directory(&empty_page, Consistency::Linearizable).await? {
-        DirectoryAnswer::Catalogue(page) => {
-            Ok(page.map(|it| CatalogueVersion { history: it.history, sequence: it.sequence }))
-        }
-        _ => Err(ServiceError::internal("unexpected response to the catalogue query")),
-    }
+    let empty_page = ctx.cluster.read(GetCatalogue { after: Some(EventId(u64::MAX)) }).await?;
+    Ok(empty_page.map(|it| CatalogueVersion { history: it.history, sequence: it.sequence }))
 }
 
 async fn scan_groups(ctx: &Context, organisation: OrganisationId) -> Result<BTreeSet<GroupId>, ServiceError> {

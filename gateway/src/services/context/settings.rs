@@ -5,9 +5,7 @@ use crate::common::error::ServiceError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, OrganisationId, PutSetting, RequestId, Secret,
-};
+use vestibule_engine::{DirectoryCommand, GetSettings, OrganisationId, PutSetting, RequestId, Secret};
 
 impl Context {
     /// A setting and its version. A missing one has the default value and version 0.
@@ -17,11 +15,7 @@ impl Context {
         name: &str,
         consistency: Consistency,
     ) -> Result<(T, u64), ServiceError> {
-        let DirectoryAnswer::Settings(all) =
-            self.cluster.ask_directory(&DirectoryQuery::Settings(organisation), consistency).await?
-        else {
-            return Err(ServiceError::internal("unexpected response to the settings query"));
-        };
+        let all = self.cluster.ask(GetSettings(organisation), consistency).await?;
         let Some(setting) = all.get(name) else { return Ok(Default::default()) };
         Ok((serde_json::from_str(&setting.value.0).map_err(ServiceError::internal)?, setting.version))
     }

@@ -8,8 +8,8 @@ use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, OrderFilter, OrderState, OrderView,
-    OrganisationId, PricingOptions, SEARCH_LEN_MAX, ShowtimeId,
+    EventEntry, EventFilter, EventId, GetEvent, GetEvents, GetOrders, GetSuccession, InGroup, OrderFilter, OrderState,
+    OrderView, OrganisationId, PricingOptions, SEARCH_LEN_MAX, ShowtimeId,
 };
 
 /// The maximum number of replaced sales that are updated along with a showtime.
@@ -68,7 +68,7 @@ impl Context {
         let mut found = Vec::new();
         let mut open = vec![id];
         while let Some(id) = open.pop() {
-            for old in self.cluster.succession(id).await?.0 {
+            for old in self.cluster.read(GetSuccession(id)).await?.replaced {
                 if found.len() == REPLACED_SALES_MAX {
                     return Err(out_of_bounds(
                         "showtimeId",
@@ -97,7 +97,7 @@ impl Context {
         };
         let mut pending = Vec::new();
         for _ in 0..ORDER_PAGES_MAX {
-            let (orders, next) = self.cluster.orders(showtime.group(), filter.clone()).await?;
+            let (orders, next) = self.cluster.read(InGroup(showtime.group(), GetOrders(filter.clone()))).await?;
             pending.extend(orders.into_iter().map(|bought| bought.order));
             if next.is_none() {
                 return Ok(pending);
@@ -113,10 +113,7 @@ impl Context {
         id: EventId,
         consistency: Consistency,
     ) -> Result<Option<Box<EventEntry>>, ServiceError> {
-        match self.cluster.ask_directory(&DirectoryQuery::Event(id), consistency).await? {
-            DirectoryAnswer::Event(event) => Ok(event),
-            _ => Err(ServiceError::internal("unexpected response to the event query")),
-        }
+        Ok(self.cluster.ask(GetEvent(id), consistency).await?)
     }
 
     /// Lists matching events from the catalogue cache, falling back to the directory.
@@ -153,11 +150,7 @@ impl Context {
         if let Some(found) = self.catalogue.find(&filter, calendar).await {
             return Ok(found);
         }
-        match self.cluster.ask_directory(&DirectoryQuery::Events(filter), Consistency::AppliedMin(0)).await? {
-            DirectoryAnswer::Events { events, next } => {
-                Ok(EventsFound { events: events.into(), next, ..EventsFound::default() })
-            }
-            _ => Err(ServiceError::internal("unexpected response to the events query")),
-        }
+        let (events, next) = self.cluster.ask(GetEvents(filter), Consistency::AppliedMin(0)).await?;
+        Ok(EventsFound { events: events.into(), next, ..EventsFound::default() })
     }
 }

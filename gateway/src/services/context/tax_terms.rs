@@ -3,7 +3,7 @@
 use super::service::Context;
 use crate::common::error::ServiceError;
 use serde::{Deserialize, Serialize};
-use vestibule_engine::{OrganisationId, PostalAddress, TaxTerms};
+use vestibule_engine::{GetSettings, OrganisationId, PostalAddress, TaxTerms};
 
 /// The name of the setting, whose value is JSON.
 pub(in crate::services) const TAX_SETTING: &str = "tax";
@@ -24,7 +24,7 @@ impl Context {
         &self,
         organisation: OrganisationId,
     ) -> Result<Option<OrganisationTax>, ServiceError> {
-        let setting = self.cluster.settings(organisation).await?.remove(TAX_SETTING);
+        let setting = self.cluster.read(GetSettings(organisation)).await?.remove(TAX_SETTING);
         setting.map(|it| serde_json::from_str(&it.value.0).map_err(ServiceError::internal)).transpose()
     }
 }

@@ -3,10 +3,7 @@
 use super::service::Context;
 use crate::common::error::ServiceError;
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_cluster::Consistency;
-use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, GroupId, OrderFilter, OrderKey, OrderView, OrganisationId, UserId,
-};
+use vestibule_engine::{GetOrganisations, GroupId, OrderFilter, OrderKey, OrderView, OrganisationId, UserId};
 
 /// The limits of [`BuyerHoldings::orders`](vestibule_engine::BuyerHoldings::orders).
 const HOLDINGS_PER_SHOWTIME_MAX: usize = 20;
@@ -47,10 +44,7 @@ async fn organisations_with_more_orders(
 
 /// The ids of all organisations, oldest first.
 pub(in crate::services) async fn list_organisation_ids(ctx: &Context) -> Result<Vec<OrganisationId>, ServiceError> {
-    match ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await? {
-        DirectoryAnswer::Organisations(all) => Ok(all.iter().map(|it| it.organisation).collect()),
-        _ => Err(ServiceError::internal("unexpected response to the organisations query")),
-    }
+    Ok(ctx.cluster.read(GetOrganisations).await?.iter().map(|it| it.organisation).collect())
 }
 
 async fn search_user(

@@ -9,26 +9,26 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::outflows::Outflow;
 use crate::tokens::Caller;
 use vestibule_engine::{
-    AmendOrder, CancellationTasks, CounterAccount, Currency, Money, OrderAccount, OrderAmendment, OrderId, RequestId,
-    ShardCommand, ShowtimeId, Tender,
+    AmendOrder, CancellationTasks, CounterAccount, Currency, GetShortfalls, InGroup, Money, OrderAccount,
+    OrderAmendment, OrderId, RequestId, ShardCommand, ShowtimeId, Tender, order_part,
 };
 
 impl CounterService {
     pub(crate) async fn get_account(&self, caller: Caller, id: OrderId) -> Result<OrderAccount, ServiceError> {
-        self.ctx.get_organisation_order(caller, id).await?;
-        Ok(self.ctx.cluster.order_account(id).await?.ok_or(vestibule_engine::Refusal::NoSuchOrder)?)
+        let (_, _, account) = self.ctx.get_organisation_order_with(caller, id, order_part::Account).await?;
+        Ok(*account)
     }
 
     /// An order's cash so far and the details of its counter entries. Access to the order must already have been checked.
     pub(crate) async fn get_counter_account(&self, id: OrderId) -> Result<CounterAccount, ServiceError> {
-        Ok(self.ctx.cluster.counter_account(id).await?)
+        self.ctx.read_order(id, order_part::Counter).await
     }
 
     pub(crate) async fn list_shortfalls(&self, caller: Caller) -> Result<Vec<OrderAccount>, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
         let mut all = Vec::new();
         for group in self.ctx.organisation_groups(organisation).await? {
-            all.extend(self.ctx.cluster.shortfalls(group, organisation).await?);
+            all.extend(self.ctx.cluster.read(InGroup(group, GetShortfalls(organisation))).await?);
         }
         Ok(all)
     }

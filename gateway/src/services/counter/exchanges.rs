@@ -11,8 +11,8 @@ use crate::services::payments::refund_routing::has_withdrawals;
 use crate::tokens::Caller;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{
-    AmendOrder, CounterAccount, Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, OrderAccount,
-    OrderAmendment, Refusal, Settlement, ShardCommand, ShardQuery, TicketTypeId,
+    AmendOrder, CounterAccount, Exchange, ExchangeQuote, ExchangeSeats, GetExchangeQuote, GetGivenAwayByExchange,
+    HoldId, LineId, Money, OrderAccount, OrderAmendment, Refusal, Settlement, ShardCommand, TicketTypeId,
 };
 
 /// The lines of an order to void, and the counter hold whose places replace them.
@@ -31,7 +31,7 @@ impl CounterService {
         wanted: ExchangeRequest,
     ) -> Result<ExchangeQuote, ServiceError> {
         let exchange = self.resolve_exchange(caller, order, wanted).await?;
-        Ok(self.ctx.cluster.exchange_quote(exchange).await?)
+        Ok(*self.ctx.cluster.quote(GetExchangeQuote(Box::new(exchange))).await?)
     }
 
     /// Exchanges seats, and settles the difference that the clerk saw.
@@ -62,10 +62,7 @@ impl CounterService {
             settlement,
             payment_id: payment_id_of(request),
         });
-        if let Some(given_away) = self
-            .quoted_amount((order.showtime.group(), request), ShardQuery::GivenAwayByExchange(command.clone()))
-            .await?
-        {
+        if let Some(given_away) = self.quoted_amount(request, GetGivenAwayByExchange(command.clone())).await? {
             let refunded = (settlement != Settlement::Waive)
                 .then_some(Money { amount: difference.amount.saturating_neg(), ..difference });
             let tender = if let Settlement::Now(tender) = settlement { Some(tender) } else { None };

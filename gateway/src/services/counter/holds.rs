@@ -10,10 +10,9 @@ use crate::services::inventory::seat_request::SeatRequest;
 use crate::services::sales::occupied::check_not_occupied;
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    HoldAnswer, HoldAtCounter, HoldId, Outcome, ReleaseHold, RequestId, SeatChoice, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeId, UserId,
+    GetHold, GetHolder, HoldAnswer, HoldAtCounter, HoldId, Outcome, ReleaseHold, RequestId, SeatChoice, ShardCommand,
+    ShowtimeId, UserId,
 };
 
 /// The places to add to a counter hold, and those to release.
@@ -94,8 +93,8 @@ impl CounterService {
     /// A live counter hold that has not been sold.
     pub(crate) async fn get_hold(&self, caller: Caller, id: HoldId) -> Result<HoldWithShowtime, ServiceError> {
         let (_, showtime) = self.get_customer(caller, id, None).await?;
-        match self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await? {
-            (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) if hold.order.is_none() => {
+        match self.ctx.cluster.read(GetHold(id)).await? {
+            HoldAnswer::Live(hold) if hold.order.is_none() => {
                 showtime.ensure_prices(id, &hold.places, hold.total).await;
                 Ok(HoldWithShowtime { hold, showtime })
             }
@@ -130,7 +129,7 @@ impl CounterService {
         self.ctx.cache.check_group(id.group(), no_such_hold).await?;
         let holder = match self.ctx.cache.holder(id) {
             Some(holder) => Some(holder),
-            None => self.ctx.cluster.holder(id).await?,
+            None => self.ctx.cluster.read(GetHolder(id)).await?,
         };
         let holder = holder.filter(|it| it.user.is_counter_customer() && within.is_none_or(|id| id == it.showtime));
         let holder = holder.ok_or_else(no_such_hold)?;

@@ -9,11 +9,10 @@ use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::outflows::{OVER_REDUCTION_LIMIT, Outflow, reduction_limit};
 use crate::tokens::Caller;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CounterEntryKind, CounterMethod, CounterPayment, HoldId, Money, OrderId, OrderLines, OrderState, OrderView, Quote,
-    QuoteRequest, SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp,
-    VoidSale,
+    CounterEntryKind, CounterMethod, CounterPayment, GetBuyer, GetGivenAwayBySale, GetOrderReceipts, GetQuote,
+    GetReducedBySale, HoldId, Money, OrderId, OrderLines, OrderState, OrderView, Quote, QuoteRequest, SellAtCounter,
+    ShardCommand, ShowtimeId, TicketSelection, Timestamp, VoidSale, order_part,
 };
 use vestibule_web::Language;
 
@@ -42,13 +41,12 @@ impl CounterService {
         showtime: ShowtimeId,
         id: OrderId,
     ) -> Result<(OrderWithShowtime, Box<OrderLines>), ServiceError> {
-        let (order, _) = self.ctx.get_organisation_order(caller, id).await?;
-        let lines = self.ctx.cluster.order_lines(id).await?.filter(|lines| lines.showtime == showtime);
-        Ok((order, lines.ok_or_else(no_such_order)?))
+        let (order, _, lines) = self.ctx.get_organisation_order_with(caller, id, order_part::Lines).await?;
+        if lines.showtime == showtime { Ok((order, lines)) } else { Err(no_such_order()) }
     }
 
     pub(crate) async fn has_receipts(&self, order: &OrderView) -> Result<bool, ServiceError> {
-        Ok(!self.ctx.cluster.order_receipts(order.order).await?.receipts.is_empty())
+        Ok(!self.ctx.cluster.read(GetOrderReceipts(order.order)).await?.receipts.is_empty())
     }
 
     /// Prices a counter hold of this showtime.
@@ -60,7 +58,7 @@ impl CounterService {
         selection: TicketSelection,
     ) -> Result<Quote, ServiceError> {
         let (user, _) = self.get_customer(caller, hold, Some(id)).await?;
-        Ok(self.ctx.cluster.quote(QuoteRequest { hold, user, selection }).await?)
+        Ok(*self.ctx.cluster.quote(GetQuote(Box::new(QuoteRequest { hold, user, selection }))).await?)
     }
 
     /// The default deadline of an invoice. It is the end of a day, so that a retry sends the same command.
@@ -105,13 +103,13 @@ impl CounterService {
         });
         if let Some(limit) = reduction_limit(&self.payments, caller, &showtime).await? {
             // The command is refused unless its total is the quoted one, so the answer cannot be outdated.
-            let query = ShardQuery::ReducedBySale(command.clone());
-            if self.quoted_amount((hold.group(), request), query).await?.is_some_and(|reduced| reduced > limit) {
+            let query = GetReducedBySale(command.clone());
+            if self.quoted_amount(request, query).await?.is_some_and(|reduced| reduced > limit) {
                 return Err(ServiceError::NeedsMoneyScope(OVER_REDUCTION_LIMIT));
             }
         }
-        let query = ShardQuery::GivenAwayBySale(command.clone());
-        let given_away = self.quoted_amount((hold.group(), request), query).await?.unwrap_or(0);
+        let query = GetGivenAwayBySale(command.clone());
+        let given_away = self.quoted_amount(request, query).await?.unwrap_or(0);
         let sale = Box::pin(async {
             // The order stores the reason, where an erasure reaches it.
             Outflow { given_away, ..Outflow::default() }.authorise(&self.payments, caller, &showtime).await?;
@@ -138,11 +136,8 @@ impl CounterService {
     /// The order that a counter hold has become, if it was sold.
     pub(crate) async fn find_sale(&self, caller: Caller, hold: HoldId) -> Result<Option<OrderId>, ServiceError> {
         let (user, showtime) = self.get_customer(caller, hold, None).await?;
-        let query = ShardQuery::Buyer { showtime: showtime.id(), user };
-        match self.ctx.cluster.ask_shard(hold.group(), &query, Consistency::Linearizable).await? {
-            (ShardAnswer::Buyer(Some(buyer)), _) => Ok(buyer.orders.last().copied()),
-            _ => Ok(None),
-        }
+        let buyer = self.ctx.cluster.read(GetBuyer { showtime: showtime.id(), user }).await?;
+        Ok(buyer.and_then(|buyer| buyer.orders.last().copied()))
     }
 
     /// Undoes a counter sale, or the counter payment of a reservation.
@@ -152,11 +147,10 @@ impl CounterService {
         id: OrderId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
-        let (before, _) = self.ctx.get_organisation_order(caller, id).await?;
+        let (before, _, lines) = self.ctx.get_organisation_order_with(caller, id, order_part::Lines).await?;
         let request = key.request_id(&*self.ctx.ids, caller.user);
-        let entries = self.ctx.cluster.order_lines(id).await?.map(|it| it.counter.entries).unwrap_or_default();
         // After any other entry, the command pays nothing out.
-        if let Some(sale) = entries.last().filter(|it| it.kind == CounterEntryKind::Sale)
+        if let Some(sale) = lines.counter.entries.last().filter(|it| it.kind == CounterEntryKind::Sale)
             && let CounterMethod::Tender(tender) = sale.method
         {
             let outflow =

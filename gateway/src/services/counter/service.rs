@@ -7,7 +7,7 @@ use crate::services::organisations::OrganisationService;
 use crate::services::payments::PaymentService;
 use crate::services::sales::SalesService;
 use std::sync::Arc;
-use vestibule_engine::{GroupId, PaymentId, RequestId, ShardQuery};
+use vestibule_engine::{InGroup, Money, PaymentId, Refusal, RemembersRequest, RequestId, RoutedQuery};
 
 /// Counter sales and seat exchanges.
 pub(crate) struct CounterService {
@@ -38,12 +38,13 @@ impl CounterService {
     /// Asks what a command would give away or take off. `None` for a retry, which changes nothing.
     pub(super) async fn quoted_amount(
         &self,
-        (group, request): (GroupId, RequestId),
-        query: ShardQuery,
+        request: RequestId,
+        query: impl RoutedQuery<Answer = Result<Money, Refusal>>,
     ) -> Result<Option<i64>, ServiceError> {
-        match self.ctx.cluster.quoted_amount(group, query).await {
+        let group = query.group();
+        match self.ctx.cluster.quote(query).await {
             Ok(quoted) => Ok(Some(quoted.amount)),
-            Err(_) if self.ctx.cluster.remembers(group, request).await? => Ok(None),
+            Err(_) if self.ctx.cluster.read(InGroup(group, RemembersRequest(request))).await? => Ok(None),
             Err(error) => Err(error.into()),
         }
     }

@@ -5,8 +5,7 @@ use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use vestibule_cluster::Consistency;
-use vestibule_engine::{AreaCounts, AreaSize, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, SizeArea};
+use vestibule_engine::{AreaCounts, AreaSize, GetAreaSizes, GetSeats, ShardCommand, ShowtimeId, SizeArea};
 
 /// The organiser's view of a standing area.
 pub(crate) struct StandingAreaStatus {
@@ -27,10 +26,8 @@ impl InventoryService {
         if showtime.layout.map.areas.is_empty() {
             return Ok(Vec::new());
         }
-        let (answer, _) =
-            self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await?;
-        let ShardAnswer::Seats(Some(seats)) = answer else { return Err(no_such_showtime()) };
-        let mut sizes = self.ctx.cluster.area_sizes(id).await?.into_iter();
+        let seats = self.ctx.cluster.read(GetSeats(id)).await?.ok_or_else(no_such_showtime)?;
+        let mut sizes = self.ctx.cluster.read(GetAreaSizes(id)).await?.into_iter();
         let areas = showtime.layout.map.areas.iter().zip(seats.areas).map(|(area, counts)| {
             let size = sizes.next().unwrap_or(AreaSize { capacity: counts.capacity, kept_back: 0 });
             StandingAreaStatus { name: area.name.clone(), size, counts }

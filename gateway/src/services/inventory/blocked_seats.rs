@@ -9,7 +9,7 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::sales::occupied::check_not_occupied;
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_engine::{BlockSeats, BlockView, Outcome, SeatId, ShardCommand, ShowtimeId, UnblockSeats};
+use vestibule_engine::{BlockSeats, BlockView, GetBlocks, Outcome, SeatId, ShardCommand, ShowtimeId, UnblockSeats};
 
 /// The result of blocking or unblocking seats.
 #[derive(Debug, Default, PartialEq)]
@@ -113,7 +113,7 @@ impl InventoryService {
         id: ShowtimeId,
     ) -> Result<(Arc<Showtime>, Vec<BlockView>), ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let blocks = self.ctx.cluster.blocks(id).await?.ok_or_else(no_such_showtime)?;
+        let blocks = self.ctx.cluster.read(GetBlocks(id)).await?.ok_or_else(no_such_showtime)?;
         Ok((showtime, blocks))
     }
 }

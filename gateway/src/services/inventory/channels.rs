@@ -9,7 +9,7 @@ use crate::common::validation::check_line;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use std::collections::BTreeSet;
-use vestibule_engine::{SeatId, ShowtimeChange, ShowtimeId, Timestamp};
+use vestibule_engine::{GetKeptSeats, GetPricingDetails, SeatId, ShowtimeChange, ShowtimeId, Timestamp};
 
 /// A channel that the caller may use. Only constructed after authorisation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -99,7 +99,7 @@ impl InventoryService {
         id: ShowtimeId,
         channel: &Channel,
     ) -> Result<Vec<SeatId>, ServiceError> {
-        Ok(self.ctx.cluster.kept_seats(id, &channel.0).await?)
+        Ok(self.ctx.cluster.read(GetKeptSeats { showtime: id, channel: channel.0.clone() }).await?)
     }
 
     /// Creates an access code for a channel. By default it expires when the show starts.
@@ -114,7 +114,7 @@ impl InventoryService {
         if until <= self.ctx.clock.now() {
             return Err(out_of_bounds("expiresAt", "must be in the future"));
         }
-        let generations = self.ctx.cluster.pricing_details(showtime.id()).await?.options.code_generations;
+        let generations = self.ctx.cluster.read(GetPricingDetails(showtime.id())).await?.options.code_generations;
         let code =
             self.ctx.tokens.issue_channel_code((showtime.id(), &generations), channel, until).await?.ok_or_else(
                 || {

@@ -12,11 +12,10 @@ use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tokio::time::Instant;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CategoryId, DirectoryAnswer, DirectoryQuery, FirstCommand, JobOption, Refusal, RequestId, SEAT_COMPANION,
-    SEAT_REMOVED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SeatId, SeatMap, SeatState, ShardAnswer,
-    ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState, UpdateVenue, VenueId,
+    CategoryId, FirstCommand, GetSeats, GetVenue, JobOption, Refusal, RequestId, SEAT_COMPANION, SEAT_REMOVED,
+    SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SeatId, SeatMap, SeatState, ShowtimeId, ShowtimeRecord,
+    ShowtimeState, UpdateVenue, VenueId,
 };
 
 pub(super) const ADDED_SEATS_MAX: usize = 100;
@@ -94,11 +93,7 @@ impl InventoryService {
     ) -> Result<CheckedCorrection, ServiceError> {
         let organiser = caller.organiser()?;
         let cluster = &self.ctx.cluster;
-        let DirectoryAnswer::Venue(Some(current)) =
-            cluster.ask_directory(&DirectoryQuery::Venue(venue), Consistency::Linearizable).await?
-        else {
-            return Err(Refusal::NoSuchVenue.into());
-        };
+        let current = cluster.read(GetVenue(venue)).await?.ok_or(Refusal::NoSuchVenue)?;
         organiser.require_owner(current.organisation)?;
         let old = Arc::clone(&current.map);
         let correct = move || {
@@ -124,15 +119,14 @@ impl InventoryService {
         let cluster = &cluster.with_read_barrier();
         // The tickets of a replaced sale stay valid, so its seats count too.
         let read_seats = move |record: ShowtimeRecord| async move {
-            let query = ShardQuery::Seats(record.showtime);
-            let (answer, _) = cluster.ask_shard(record.showtime.group(), &query, Consistency::Linearizable).await?;
-            Ok::<_, ServiceError>((record, answer))
+            let seats = cluster.read(GetSeats(record.showtime)).await?;
+            Ok::<_, ServiceError>((record, seats))
         };
         let records = current_showtimes(&self.ctx, records).await?;
         let mut answers = stream::iter(records.into_iter().rev()).map(read_seats).buffered(CONCURRENCY);
-        while let Some((record, answer)) = answers.try_next().await? {
+        while let Some((record, seats)) = answers.try_next().await? {
             let id = record.showtime;
-            let ShardAnswer::Seats(Some(view)) = answer else { continue };
+            let Some(view) = seats else { continue };
             let is_taken = |it: &SeatId| {
                 view.states
                     .get(it.0 as usize)

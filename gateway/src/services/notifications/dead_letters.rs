@@ -8,8 +8,8 @@ use std::fmt;
 use std::str::FromStr;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    DeadLetterAction, GroupId, Lane, LaneFilter, LaneView, Lanes, OutboxMessageId, Outcome, Refusal, RemoveSink,
-    ResolveDeadLetters, ShardCommand, ShowtimeId, SinkView,
+    DeadLetterAction, GetLanes, GetSinks, GroupId, InGroup, Lane, LaneFilter, LaneView, Lanes, OutboxMessageId,
+    Outcome, Refusal, RemoveSink, ResolveDeadLetters, ShardCommand, ShowtimeId, SinkView,
 };
 
 /// The maximum number of lanes listed per sink.
@@ -72,7 +72,9 @@ fn accumulate_sink(sum: &mut SinkView, view: &SinkView) {
 
 impl NotificationService {
     pub(crate) async fn list_dead_letters(&self) -> Result<DeadLetters, ServiceError> {
-        let of_group = async |group| (group, self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await);
+        let of_group = async |group| {
+            (group, self.ctx.cluster.ask(InGroup(group, GetSinks(None)), Consistency::AppliedMin(0)).await)
+        };
         let mut found = DeadLetters::default();
         let mut sums = BTreeMap::<String, (SinkView, usize)>::new();
         for (group, view) in join_all(self.ctx.all_groups().await?.map(of_group)).await {
@@ -89,7 +91,7 @@ impl NotificationService {
                         after: None,
                         limit: (LISTED_MAX - *listed) as u32,
                     };
-                    let Ok(lanes) = self.ctx.cluster.lanes(group, filter).await else {
+                    let Ok(lanes) = self.ctx.cluster.read(InGroup(group, GetLanes(filter))).await else {
                         if !found.unreachable_groups.contains(&group) {
                             found.unreachable_groups.push(group);
                         }
@@ -144,7 +146,7 @@ impl NotificationService {
     /// The groups that have this sink, from linearizable reads.
     async fn groups_with_sink(&self, sink: &str) -> Result<Vec<(GroupId, SinkView)>, ServiceError> {
         let of_group = async |group| {
-            let view = self.ctx.cluster.sinks(group, Some(sink), Consistency::Linearizable).await?;
+            let view = self.ctx.cluster.read(InGroup(group, GetSinks(Some(sink.to_owned())))).await?;
             Ok::<_, CallError>(view.sinks.into_iter().next().map(|view| (group, view)))
         };
         Ok(try_join_all(self.ctx.all_groups().await?.map(of_group)).await?.into_iter().flatten().collect())

@@ -9,9 +9,9 @@ use crate::common::validation::{self, check_lines, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use vestibule_engine::{
-    DirectoryCommand, ERASED_ADDRESS, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, OrderState,
-    RelayJob, ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeChange, ShowtimeId, Timestamp,
-    WriteToHolders,
+    DirectoryCommand, ERASED_ADDRESS, GetMessageRecipients, GetMessages, HolderMessage, LanguageCode, MESSAGE_LEN_MAX,
+    OrderChanged, OrderId, OrderState, RelayJob, ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand,
+    ShowtimeChange, ShowtimeId, Timestamp, WriteToHolders, order_part,
 };
 use vestibule_notifications::{
     BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, invalid_placeholder, parse_colour,
@@ -216,7 +216,7 @@ impl NotificationService {
         id: ShowtimeId,
     ) -> Result<Vec<HolderMessage>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.messages(id).await?)
+        Ok(self.ctx.cluster.read(GetMessages(id)).await?)
     }
 
     /// The number of recipients of each of those announcements, where it is known.
@@ -226,12 +226,12 @@ impl NotificationService {
         id: ShowtimeId,
     ) -> Result<Vec<Option<u64>>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        let mut counts = self.ctx.cluster.message_recipients(id).await?;
-        let messages = self.ctx.cluster.messages(id).await?;
+        let mut counts = self.ctx.cluster.read(GetMessageRecipients(id)).await?;
+        let messages = self.ctx.cluster.read(GetMessages(id)).await?;
         // Each message also went to the sales that this one replaced, after any messages of their own.
         for old in self.ctx.list_replaced_showtimes(id).await? {
-            let theirs = self.ctx.cluster.messages(old.id()).await?;
-            let their_counts = self.ctx.cluster.message_recipients(old.id()).await?;
+            let theirs = self.ctx.cluster.read(GetMessages(old.id())).await?;
+            let their_counts = self.ctx.cluster.read(GetMessageRecipients(old.id())).await?;
             let mut copies: Vec<_> = theirs.into_iter().zip(their_counts).collect();
             for (message, count) in messages.iter().zip(&mut counts).rev() {
                 let copy = copies.iter().rposition(|(it, _)| it.subject == message.subject && it.text == message.text);
@@ -269,8 +269,8 @@ impl NotificationService {
 
     /// The bounced emails for an order of the caller's organisation, oldest first.
     pub(crate) async fn list_bounces(&self, caller: Caller, order: OrderId) -> Result<Vec<Bounce>, ServiceError> {
-        self.ctx.get_organisation_order(caller, order).await?;
-        let bounces = self.ctx.cluster.order_notes(order).await?.into_iter().filter_map(|note| match note.change {
+        let (_, _, notes) = self.ctx.get_organisation_order_with(caller, order, order_part::Notes).await?;
+        let bounces = notes.into_iter().filter_map(|note| match note.change {
             OrderChanged::Bounced { address, why } => Some(Bounce { at: note.at, address, reason: why }),
             _ => None,
         });

@@ -9,7 +9,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{GroupId, Millis, Outcome, RelayJob, RequestJob, Sequence, ShardCommand, SinkView};
+use vestibule_engine::{
+    GetSinks, GroupId, InGroup, Millis, Outcome, RelayJob, RequestJob, Sequence, ShardCommand, SinkView,
+};
 use vestibule_notifications::{Composer, OrganisationSettings, sinks, turn_time_left_min};
 use vestibule_web::views::EnabledChannels;
 
@@ -43,7 +45,7 @@ impl NotificationService {
 
     /// Reads the kinds of notification that relays deliver from any replica, and updates the cache.
     pub(crate) async fn fetch_relay_capabilities(&self, group: GroupId) -> Result<EnabledChannels, ServiceError> {
-        let view = self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await?;
+        let view = self.ctx.cluster.ask(InGroup(group, GetSinks(None)), Consistency::AppliedMin(0)).await?;
         let has = |name| view.sinks.iter().any(|sink| sink.sink == name);
         let mut relayed = EnabledChannels {
             mail: has(sinks::MAIL),
@@ -63,7 +65,7 @@ impl NotificationService {
 
     /// Whether "your turn" messages wait so long that relays are about to skip some, or already do.
     pub(crate) async fn are_turn_messages_late(&self, group: GroupId, claim_ttl: Millis) -> Result<bool, ServiceError> {
-        let view = self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await?;
+        let view = self.ctx.cluster.ask(InGroup(group, GetSinks(None)), Consistency::AppliedMin(0)).await?;
         let now = self.ctx.clock.now();
         let delay_max = Millis((claim_ttl.0 - turn_time_left_min(claim_ttl).0) / 2);
         // A channel that no relay serves any more also has old events.

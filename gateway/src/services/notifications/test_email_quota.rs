@@ -3,7 +3,7 @@
 
 use super::service::NotificationService;
 use crate::common::error::ServiceError;
-use vestibule_engine::{DirectoryCommand, OrganisationId, PutSetting, Refusal, RequestId, Secret};
+use vestibule_engine::{DirectoryCommand, GetSettings, OrganisationId, PutSetting, Refusal, RequestId, Secret};
 
 const PER_HOUR_MAX: usize = 30;
 const HOUR_MILLIS: u64 = 60 * 60 * 1_000;
@@ -20,7 +20,7 @@ impl NotificationService {
         request: RequestId,
     ) -> Result<(), ServiceError> {
         for _ in 0..ATTEMPTS_MAX {
-            let setting = self.ctx.cluster.settings(organisation).await?.remove(SETTING);
+            let setting = self.ctx.cluster.read(GetSettings(organisation)).await?.remove(SETTING);
             let expected_version = Some(setting.as_ref().map_or(0, |setting| setting.version));
             let mut sent: Vec<(u64, u64)> =
                 setting.and_then(|setting| serde_json::from_str(&setting.value.0).ok()).unwrap_or_default();

@@ -4,8 +4,7 @@ use super::service::NotificationService;
 use crate::common::error::ServiceError;
 use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeSet;
-use vestibule_cluster::Consistency;
-use vestibule_engine::{ExactAddress, OrganisationId, RequestId, StaffCommand, Suppression};
+use vestibule_engine::{ExactAddress, IsSuppressed, OrganisationId, RequestId, StaffCommand, Suppression};
 
 const LOOKUPS_AT_ONCE: usize = 64;
 
@@ -19,7 +18,7 @@ impl NotificationService {
     /// The link's organisation, and whether its address has unsubscribed.
     pub(crate) async fn get_unsubscribed(&self, token: &str) -> Result<(OrganisationId, bool), ServiceError> {
         let (organisation, entry) = self.verify_unsubscribe_token(token).await?;
-        Ok((organisation, self.ctx.cluster.is_suppressed(entry, Consistency::Linearizable).await?))
+        Ok((organisation, self.ctx.cluster.read(IsSuppressed(entry)).await?))
     }
 
     /// Those of the addresses that have unsubscribed from an organisation's messages.
@@ -30,7 +29,7 @@ impl NotificationService {
     ) -> Result<BTreeSet<String>, ServiceError> {
         let check = |address: String| async move {
             let entry = Suppression::Unsubscribed(organisation, ExactAddress::of(&address));
-            let is_listed = self.ctx.cluster.is_suppressed(entry, Consistency::Linearizable).await?;
+            let is_listed = self.ctx.cluster.read(IsSuppressed(entry)).await?;
             Ok::<_, ServiceError>(is_listed.then_some(address))
         };
         let checks = stream::iter(addresses.clone()).map(check).buffer_unordered(LOOKUPS_AT_ONCE);
@@ -41,7 +40,7 @@ impl NotificationService {
     pub(crate) async fn set_unsubscribed(&self, token: &str, is_unsubscribed: bool) -> Result<(), ServiceError> {
         let (_, entry) = self.verify_unsubscribe_token(token).await?;
         // A repeated request causes no write.
-        if self.ctx.cluster.is_suppressed(entry, Consistency::Linearizable).await? != is_unsubscribed {
+        if self.ctx.cluster.read(IsSuppressed(entry)).await? != is_unsubscribed {
             let command = StaffCommand::SetSuppressed(entry, is_unsubscribed);
             self.ctx.cluster.staff(RequestId(self.ctx.ids.draw()), command).await?;
         }

@@ -14,8 +14,8 @@ use vestibule_api::events::{TRIAL_TYPE, published_event_types};
 use vestibule_api::since::Since;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DeadLetterAction, DeliveryAttempt, GroupId, LaneFilter, LaneView, Lanes, PARKED_PER_ANSWER_MAX, Redeliver, Refusal,
-    RelayJob, RequestId, ShardCommand,
+    DeadLetterAction, DeliveryAttempt, GetDeliveryAttempts, GetHistory, GetLanes, GetSinks, GroupId, InGroup,
+    LaneFilter, LaneView, Lanes, PARKED_PER_ANSWER_MAX, Redeliver, Refusal, RelayJob, RequestId, ShardCommand,
 };
 use vestibule_notifications::sinks::WEBHOOKS;
 use vestibule_notifications::{
@@ -260,11 +260,16 @@ impl NotificationService {
             let log = self.webhook_log_in_group(group, endpoint.id).await?;
             // Listing the lanes wakes the group, so first ask a replica whether there can be any.
             let may_have_lanes = !log.is_empty() || {
-                let view = self.ctx.cluster.sinks(group, Some(WEBHOOKS), Consistency::AppliedMin(0)).await?;
+                let query = GetSinks(Some(WEBHOOKS.to_owned()));
+                let view = self.ctx.cluster.ask(InGroup(group, query), Consistency::AppliedMin(0)).await?;
                 view.sinks.iter().any(|sink| sink.parked > 0)
             };
             let filter = LaneFilter { sink, lanes, after: None, limit: PARKED_PER_ANSWER_MAX };
-            let lanes = if may_have_lanes { self.ctx.cluster.lanes(group, filter).await? } else { Vec::new() };
+            let lanes = if may_have_lanes {
+                self.ctx.cluster.read(InGroup(group, GetLanes(filter))).await?
+            } else {
+                Vec::new()
+            };
             Ok::<_, ServiceError>((log, lanes))
         };
         let (logs, lanes): (Vec<_>, Vec<_>) =
@@ -276,11 +281,12 @@ impl NotificationService {
     }
 
     async fn webhook_log_in_group(&self, group: GroupId, endpoint: u64) -> Result<Vec<WebhookLogEntry>, ServiceError> {
-        let attempts = self.ctx.cluster.tries(group, WEBHOOKS, endpoint).await?;
+        let query = GetDeliveryAttempts { sink: WEBHOOKS.to_owned(), receiver: endpoint };
+        let attempts = self.ctx.cluster.ask(InGroup(group, query), Consistency::AppliedMin(0)).await?;
         if attempts.is_empty() {
             return Ok(Vec::new());
         }
-        let (history, _) = self.ctx.cluster.history(group, Consistency::AppliedMin(0)).await?;
+        let (history, _) = self.ctx.cluster.ask(InGroup(group, GetHistory), Consistency::AppliedMin(0)).await?;
         let logged = |attempt: DeliveryAttempt| {
             let (sequence, part) = attempt.outbox_message.id();
             let record = &attempt.outbox_message.record;

@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
+use vestibule_cluster::NodeReach;
 use vestibule_cluster::ids::NodeId;
-use vestibule_cluster::{Consistency, NodeReach};
-use vestibule_engine::{LEVEL_SERVED_MIN, Timestamp};
+use vestibule_engine::{GetLevel, LEVEL_SERVED_MIN, Timestamp};
 
 /// Keeps the readiness response under one second.
 const READY_TIMEOUT: Duration = Duration::from_millis(800);
@@ -30,13 +30,13 @@ impl OperationsService {
         let timeout = self.ctx.cluster.scale_timeout(READY_TIMEOUT);
         let check = async {
             self.ctx.tokens.ring().await?;
-            Ok::<_, ServiceError>(self.ctx.cluster.level(Consistency::Linearizable).await?)
+            Ok::<_, ServiceError>(self.ctx.cluster.read(GetLevel).await?)
         };
         match tokio::time::timeout(timeout, check).await {
             Ok(Ok(level)) if level < LEVEL_SERVED_MIN => Err(format!(
                 "the cluster is at level {level}, and has not been raised yet: its nodes must run this release"
             )),
-            Ok(Ok(_)) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
+            Ok(Ok(_)) => self.require_usable_nodes().await,
             Ok(Err(error)) => Err(error.to_string()),
             Err(_) => Err(self.ctx.cluster.isolation().unwrap_or_else(|| {
                 let timeout = timeout.as_millis();
@@ -57,19 +57,28 @@ impl OperationsService {
         self.ctx.cluster.isolation().map_or(started, Err)
     }
 
-    /// Checks only that the gateway has started and is not stopping. Without any node, it still serves the outage page and the
-    /// guard's `failOpen`.
+    /// Checks only that the gateway has started, is not stopping, and is not newer than a node. Without any node, it still
+    /// serves the outage page and the guard's `failOpen`.
     pub(crate) async fn require_accepting(&self) -> Result<Vec<NodeId>, String> {
         self.require_running()?;
         match tokio::time::timeout(READY_TIMEOUT, self.ctx.tokens.ring()).await {
-            Ok(Ok(_)) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
+            Ok(Ok(_)) => self.require_usable_nodes().await,
             _ => Err("the token keys are not loaded yet".to_owned()),
         }
     }
 
-    async fn require_checked_clock(&self) -> Result<(), String> {
+    /// Checks that the nodes have confirmed the clock, and that all reachable ones can answer this release's queries.
+    /// Returns the unreachable nodes.
+    async fn require_usable_nodes(&self) -> Result<Vec<NodeId>, String> {
         let checked = tokio::time::timeout(FIRST_CHECK_TIMEOUT, self.wait_for_clock_check()).await;
-        checked.map_err(|_| "the gateway's clock has not been confirmed by the nodes yet".to_owned())
+        checked.map_err(|_| "the gateway's clock has not been confirmed by the nodes yet".to_owned())?;
+        // An older node that returns after the upgrade serves nothing, so it must not take every gateway out of service.
+        if !self.ctx.level.is_newest()
+            && let Some(node) = self.ctx.cluster.outdated_node()
+        {
+            return Err(format!("node {node} runs an older release: upgrade all nodes before the gateways"));
+        }
+        Ok(self.unreachable_nodes())
     }
 
     /// Waits until the clock has been compared with the nodes' clocks once.

@@ -8,8 +8,9 @@ use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Actor, CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, OrganisationId, Outcome, Refusal,
-    RequestId, ShowtimeId, StaffAnswer, StaffQuery, TeamChange, TeamSummary, Timestamp, UpdateOrganisation,
+    Actor, CreateOrganisation, DirectoryCommand, GetOrganisations, GetRooms, GetShowtimeRecord, GetStarts,
+    GetSuccession, GetTeamSummaries, OrganisationId, Outcome, Refusal, RequestId, ShowtimeId, TeamChange, TeamSummary,
+    Timestamp, UpdateOrganisation,
 };
 
 /// An organisation, as operators see it.
@@ -25,17 +26,14 @@ impl OrganisationService {
     pub(in crate::services) async fn list_team_summaries(
         &self,
     ) -> Result<BTreeMap<OrganisationId, TeamSummary>, ServiceError> {
-        match self.ctx.cluster.ask_staff(StaffQuery::TeamSummaries, Consistency::Linearizable).await? {
-            StaffAnswer::TeamSummaries(teams) => Ok(teams),
-            _ => Ok(BTreeMap::new()),
-        }
+        Ok(self.ctx.cluster.read(GetTeamSummaries).await?)
     }
 
     /// All organisations, the oldest first.
     pub(crate) async fn list_organisations(&self) -> Result<Vec<OrganisationRow>, ServiceError> {
         let teams = self.list_team_summaries().await?;
-        let all = self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await?;
-        let DirectoryAnswer::Organisations(all) = all else { return Ok(Vec::new()) };
+        let all = self.ctx.cluster.read(GetOrganisations).await?;
+
         let row = |record: vestibule_engine::OrganisationRecord| {
             let (members, is_closed) =
                 teams.get(&record.organisation).map_or((0, false), |team| (team.members, team.is_closed));
@@ -101,18 +99,19 @@ impl OrganisationService {
     ) -> Result<(), ServiceError> {
         let coming = if is_closed { self.list_showtime_starts(self.ctx.clock.now()).await? } else { BTreeMap::new() };
         for &id in coming.keys() {
-            let record =
-                self.ctx.cluster.ask_directory(&DirectoryQuery::Showtime(id), Consistency::AppliedMin(0)).await?;
-            if matches!(&record, DirectoryAnswer::Showtime(Some(record)) if record.organisation == organisation) {
+            let record = self.ctx.cluster.ask(GetShowtimeRecord(id), Consistency::AppliedMin(0)).await?;
+            if record.is_some_and(|record| record.organisation == organisation) {
                 let showtime = self.ctx.cache.showtime(id).await?;
                 showtime.read_terms(Consistency::Linearizable).await?;
-                if showtime.terms().cancellation.is_none() && self.ctx.cluster.succession(id).await?.1.is_none() {
+                if showtime.terms().cancellation.is_none()
+                    && self.ctx.cluster.read(GetSuccession(id)).await?.successor.is_none()
+                {
                     return Err(Refusal::InUse.into());
                 }
             }
         }
         if is_closed {
-            let rooms = self.ctx.cluster.rooms(&DirectoryQuery::Rooms(organisation), Consistency::Linearizable).await?;
+            let rooms = self.ctx.cluster.read(GetRooms(organisation)).await?;
             if rooms.iter().any(|room| room.ends_at() > self.ctx.clock.now()) {
                 return Err(Refusal::InUse.into());
             }
@@ -128,7 +127,7 @@ impl OrganisationService {
         let mut all = BTreeMap::new();
         let mut after = None;
         loop {
-            let page = self.ctx.cluster.starts(from, after).await?;
+            let page = self.ctx.cluster.ask(GetStarts { from, after }, Consistency::AppliedMin(0)).await?;
             all.extend(page.starts.iter().map(|start| (start.showtime, start.starts_at)));
             let Some(next) = page.next else { return Ok(all) };
             after = Some(next);

@@ -12,7 +12,8 @@ use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{
-    Actor, ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp, UserId, fingerprint,
+    Actor, ApiKey, GetSuspendedKeys, GetTeam, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp,
+    UserId, fingerprint,
 };
 use vestibule_outbound::Address;
 /// The lifetime of the link that hands a buyer over from a shop.
@@ -115,7 +116,7 @@ impl OrganisationService {
     /// The keys of the caller's organisation that a restore has suspended.
     pub(crate) async fn list_restored_keys(&self, caller: Caller) -> Result<Vec<KeyId>, ServiceError> {
         let organisation = caller.require_scope(Scope::Team)?.organisation()?;
-        let ids = self.ctx.cluster.suspended_keys(organisation).await?;
+        let ids = self.ctx.cluster.read(GetSuspendedKeys(organisation)).await?;
         Ok(ids.into_iter().map(|id| KeyId(organisation, id)).collect())
     }
 
@@ -130,9 +131,9 @@ impl OrganisationService {
         let mut all = Vec::new();
         let now = self.ctx.clock.now();
         for organisation in self.list_team_summaries().await?.into_keys() {
-            let suspended = self.ctx.cluster.suspended_keys(organisation).await?;
+            let suspended = self.ctx.cluster.read(GetSuspendedKeys(organisation)).await?;
             if !suspended.is_empty() {
-                let keys = self.ctx.cluster.team(organisation).await?.keys.into_iter();
+                let keys = self.ctx.cluster.read(GetTeam(organisation)).await?.keys.into_iter();
                 let keys = keys.filter(|(id, key)| suspended.contains(id) && now < key.ends_at);
                 all.extend(keys.map(|(id, key)| (KeyId(organisation, id), key.is_scanner())));
             }

@@ -7,9 +7,8 @@ use crate::common::error::ServiceError;
 use crate::services::sessions::account_store::extract_number;
 use crate::tokens::{AuthSource, Caller};
 use futures::future::BoxFuture;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Actor, AuditEntry, GroupId, OrganisationId, SUBJECTS_MAX, StaffAnswer, StaffCommand, StaffQuery, TeamChange,
+    Actor, AuditEntry, GetAuditEntries, GroupId, OrganisationId, SUBJECTS_MAX, StaffCommand, TeamChange,
 };
 
 impl OrganisationService {
@@ -79,11 +78,8 @@ impl OrganisationService {
         subject: Option<String>,
         limit: u32,
     ) -> Result<Vec<(u64, AuditEntry)>, ServiceError> {
-        let query = StaffQuery::AuditEntries { organisation, before: before.unwrap_or(u64::MAX), subject, limit };
-        match self.ctx.cluster.ask_staff(query, Consistency::Linearizable).await? {
-            StaffAnswer::AuditEntries(entries) => Ok(entries),
-            _ => Err(ServiceError::internal("unexpected response to the query for the audit log")),
-        }
+        let query = GetAuditEntries { organisation, before: before.unwrap_or(u64::MAX), subject, limit };
+        Ok(self.ctx.cluster.read(query).await?)
     }
 
     /// Runs a change under an audit log entry of its own, for routes that are audited only for some effects.

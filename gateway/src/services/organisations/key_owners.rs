@@ -7,8 +7,10 @@ use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_api::rights::Scope;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccountNotice, Denial, KeyOwner, MemberRole, RequestId, StaffCommand, TeamChange, UserId, fingerprint,
+    AccountNotice, Denial, GetKeyOwners, GetKeyReviews, KeyOwner, MemberRole, RequestId, StaffCommand, TeamChange,
+    UserId, fingerprint,
 };
 
 /// How often each gateway looks for admins who must be asked to review their keys.
@@ -17,7 +19,7 @@ const REVIEW_INTERVAL: Duration = Duration::from_secs(30);
 impl OrganisationService {
     /// The owners of the keys and scanners of the caller's organisation, by key id.
     pub(crate) async fn key_owners(&self, caller: Caller) -> Result<BTreeMap<u64, KeyOwner>, ServiceError> {
-        Ok(self.ctx.cluster.key_owners(caller.require_scope(Scope::Team)?.organisation()?).await?)
+        Ok(self.ctx.cluster.read(GetKeyOwners(caller.require_scope(Scope::Team)?.organisation()?)).await?)
     }
 
     /// Removes a member, and their keys unless the caller takes those over.
@@ -58,7 +60,7 @@ impl OrganisationService {
             return Ok(());
         }
         let mut result = Ok(());
-        for (organisation, requested_at) in self.ctx.cluster.key_reviews().await? {
+        for (organisation, requested_at) in self.ctx.cluster.ask(GetKeyReviews, Consistency::AppliedMin(0)).await? {
             let announce = async {
                 let parts: [&[u8]; 3] = [b"key review", &organisation.0.to_be_bytes(), &requested_at.0.to_be_bytes()];
                 let notice = AccountNotice::KeysNeedReview(organisation);

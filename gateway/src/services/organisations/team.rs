@@ -11,10 +11,9 @@ use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext, language_code};
 use crate::tokens::{AuthSource, Caller, Grant};
 use vestibule_api::rights::Scope;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Actor, AddressKey, AuthLevel, Denial, Fingerprint, Invitation, MemberRole, Millis, OrganisationId, Origin,
-    RelayJob, RequestJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId,
+    Actor, AddressKey, AuthLevel, Denial, Fingerprint, GetMemberships, GetTeam, Invitation, MemberRole, Millis,
+    OrganisationId, Origin, RelayJob, RequestJob, Role, ShardCommand, StaffCommand, Team, TeamChange, UserId,
     email_spellings, fingerprint, is_same_email,
 };
 use vestibule_web::Language;
@@ -66,7 +65,7 @@ impl OrganisationService {
 
     /// The team of the caller's organisation, without expired invitations and API keys.
     pub(crate) async fn get_team(&self, caller: Caller) -> Result<Box<Team>, ServiceError> {
-        let mut team = self.ctx.cluster.team(caller.organiser()?.organisation()?).await?;
+        let mut team = self.ctx.cluster.read(GetTeam(caller.organiser()?.organisation()?)).await?;
         let now = self.ctx.clock.now();
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
         team.keys.retain(|_, key| now < key.ends_at);
@@ -106,7 +105,7 @@ impl OrganisationService {
         self.notifications.require_email_relay(group).await?;
         // The engine compares addresses as they are stored, and an earlier release may have stored another spelling.
         let email = if email_spellings(&email).len() > 1 {
-            let team = self.ctx.cluster.team(organisation).await?;
+            let team = self.ctx.cluster.read(GetTeam(organisation)).await?;
             let mut known =
                 team.members.values().map(|it| &it.email).chain(team.invitations.values().map(|it| &it.email));
             known.find(|known| is_same_email(known, &email)).cloned().unwrap_or(email)
@@ -133,7 +132,8 @@ impl OrganisationService {
         organisation: OrganisationId,
         email: String,
     ) -> Result<Option<String>, ServiceError> {
-        if self.ctx.cluster.team(organisation).await?.members.values().any(|it| is_same_email(&it.email, &email)) {
+        let team = self.ctx.cluster.read(GetTeam(organisation)).await?;
+        if team.members.values().any(|it| is_same_email(&it.email, &email)) {
             return Ok(None);
         }
         let id = self.ctx.ids.draw() as u64;
@@ -151,7 +151,7 @@ impl OrganisationService {
         let organisation = OrganisationId((ids >> 64) as u64);
         let id = ids as u64;
         let secret_hash = RawSecret::new(secret).fingerprint();
-        let invitation = self.ctx.cluster.team(organisation).await?.invitations.remove(&id);
+        let invitation = self.ctx.cluster.read(GetTeam(organisation)).await?.invitations.remove(&id);
         let invitation = invitation
             .filter(|it| it.secrets.contains(&secret_hash) && self.ctx.clock.now() < it.ends_at)
             .ok_or(ServiceError::SignInLinkExpired)?;
@@ -215,13 +215,10 @@ impl OrganisationService {
 
     /// The organisations that an account belongs to.
     pub(crate) async fn list_memberships(&self, user: UserId) -> Result<Vec<Membership>, ServiceError> {
-        match self.ctx.cluster.ask_staff(StaffQuery::Memberships(user), Consistency::Linearizable).await? {
-            StaffAnswer::Memberships(organisations) => Ok(organisations
-                .into_iter()
-                .map(|(organisation, organisation_name, role)| Membership { organisation, organisation_name, role })
-                .collect()),
-            _ => Ok(Vec::new()),
-        }
+        let all = self.ctx.cluster.read(GetMemberships(user)).await?.into_iter();
+        Ok(all
+            .map(|(organisation, organisation_name, role)| Membership { organisation, organisation_name, role })
+            .collect())
     }
 
     /// Returns the caller as a member of the organisation, and the time of their two-factor authentication in Unix

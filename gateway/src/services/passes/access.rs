@@ -8,9 +8,10 @@ use crate::services::context::orders::OrderWithShowtime;
 use crate::tokens::Caller;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
-use vestibule_engine::{BoughtView, OrderId, OrderLines, PassHolder, PassRefusal, PassTransfer, Refusal, ShardCommand};
+use vestibule_engine::{
+    BoughtView, OrderId, OrderLines, PassHolder, PassRefusal, PassTransfer, Refusal, ShardCommand, order_part,
+};
 use vestibule_notifications::File;
-use vestibule_notifications::passes::order_lines;
 use vestibule_web::Language;
 
 /// Proof that a request comes from an order's buyer, or from the recipient of one of its passes.
@@ -86,8 +87,8 @@ impl PassService {
 
     /// The lines of an order of the caller's organisation.
     pub(crate) async fn get_lines_for_staff(&self, caller: Caller, id: OrderId) -> Result<OrderLines, ServiceError> {
-        self.ctx.get_organisation_order(caller, id).await?;
-        Ok(order_lines(&self.ctx.cluster, id).await?)
+        let (_, _, lines) = self.ctx.get_organisation_order_with(caller, id, order_part::Lines).await?;
+        Ok(*lines)
     }
 
     /// Renders the recipient's ticket as a PDF.
@@ -110,7 +111,7 @@ impl PassService {
     }
 
     pub(super) async fn order_lines(&self, id: OrderId) -> Result<OrderLines, ServiceError> {
-        Ok(*self.ctx.cluster.order_lines(id).await?.ok_or_else(|| refused(PassRefusal::NotFound))?)
+        Ok(*self.ctx.cluster.order(id, order_part::Lines).await?.ok_or_else(|| refused(PassRefusal::NotFound))?)
     }
 
     /// Sends a holder's command. Recipients have no user id, so their idempotency keys are scoped by their transfer.

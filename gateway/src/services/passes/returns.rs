@@ -13,9 +13,9 @@ use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    LineId, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal, PricingRefusal, RefundPasses, Refusal,
-    ReturnPasses, ReturnTerms, SEAT_WHEELCHAIR, SetReturnTerms, ShardCommand, ShardQuery, ShowtimeId, TicketAudience,
-    Timestamp,
+    GetReturnQuote, GetReturnTerms, LineId, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal,
+    PricingRefusal, RefundPasses, Refusal, ReturnPasses, ReturnTerms, SEAT_WHEELCHAIR, SetReturnTerms, ShardCommand,
+    ShowtimeId, TicketAudience, Timestamp,
 };
 
 const PASSES_MAX: usize = 1_000;
@@ -63,7 +63,7 @@ impl PassService {
         let view = self.payments.get_order_transactions(all.order).await?;
         let organisation = self.ctx.cache.showtime(all.showtime).await?.info.organisation;
         let asked = ReturnPasses { order: all.order, user: view.order.user, line_ids: line_ids.to_vec() };
-        let amount = self.ctx.cluster.quoted_amount(all.order.group(), ShardQuery::ReturnQuote(asked)).await?;
+        let amount = self.ctx.cluster.quote(GetReturnQuote(asked)).await?;
         Ok(ReturnQuote { amount, is_manual: self.payments.refunds_manually(organisation, &view) })
     }
 
@@ -139,7 +139,7 @@ impl PassService {
         id: ShowtimeId,
     ) -> Result<Option<ReturnTerms>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.return_terms(id).await?)
+        Ok(self.ctx.cluster.read(GetReturnTerms(id)).await?)
     }
 
     /// Allows or forbids returns.
@@ -151,7 +151,7 @@ impl PassService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<Option<ReturnTerms>>, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let before = self.ctx.cluster.return_terms(id).await?;
+        let before = self.ctx.cluster.read(GetReturnTerms(id)).await?;
         let until_before = before.map(|terms| terms.until);
         let until = change.until.unwrap_or(until_before);
         if until != until_before && until.is_some_and(|at| at <= self.ctx.clock.now() || at > showtime.starts_at()) {

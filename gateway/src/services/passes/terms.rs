@@ -7,7 +7,9 @@ use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use vestibule_engine::{Millis, PassRules, PassTerms, ShowtimeChange, ShowtimeId, TransferPolicy};
+use vestibule_engine::{
+    GetShowtimeRecord, GetSuccession, Millis, PassRules, PassTerms, ShowtimeChange, ShowtimeId, TransferPolicy,
+};
 use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
 
 /// The rate that is assumed for a mail server without a configured limit.
@@ -39,12 +41,12 @@ impl PassService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let before = self.get_pass_rules(caller, id).await?.terms;
         terms.validate()?;
-        let record = self.ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
+        let record = self.ctx.cluster.read(GetShowtimeRecord(id)).await?.ok_or_else(no_such_showtime)?;
         // Without a relay, the shard of a showtime from an early release does not know its start.
         let changes = vec![ShowtimeChange::Start(record.starts_at, record.version), ShowtimeChange::PassTerms(terms)];
         let written = self.ctx.change_showtime(id, key.request_id(&*self.ctx.ids, caller.user), changes).await?;
         audit_notes::change("pass-terms", describe(before), describe(terms));
-        for replaced in self.ctx.cluster.succession(id).await?.0 {
+        for replaced in self.ctx.cluster.read(GetSuccession(id)).await?.replaced {
             if terms.stricter_than(&self.get_pass_rules(caller, replaced).await?.terms).is_none() {
                 let request = key.step(&replaced.to_string()).request_id(&*self.ctx.ids, caller.user);
                 self.ctx.change_showtime(replaced, request, vec![ShowtimeChange::PassTerms(terms)]).await?;

@@ -11,10 +11,10 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
-    BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView, Outcome,
-    PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery, Transaction,
+    BoughtView, GetHold, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView,
+    Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardCommand, Transaction, order_part,
 };
 use vestibule_payments::{Account, BeginOutcome, BeginRequest, ProviderError, Status};
 
@@ -238,9 +238,7 @@ impl PaymentService {
         if self.has_default_payment_account() {
             return Ok(());
         }
-        let (answer, _) =
-            self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await?;
-        let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(()) };
+        let HoldAnswer::Live(hold) = self.ctx.cluster.read(GetHold(id)).await? else { return Ok(()) };
         let showtime = self.ctx.cache.showtime(hold.showtime).await?;
         let has_account = self.payment_account(showtime.info.organisation).is_some();
         let is_free = quoted.unwrap_or(hold.total).amount == 0;
@@ -258,7 +256,7 @@ async fn earlier_outcome(
     order: OrderId,
     payment: PaymentId,
 ) -> Result<Option<PaymentOutcome>, ServiceError> {
-    let view = cluster.order_payments(order).await?.ok_or_else(no_such_order)?;
+    let view = cluster.order(order, order_part::Payments).await?.ok_or_else(no_such_order)?;
     if view.payment.is_some_and(|(open, _)| open == payment) {
         return Err(ServiceError::ProviderTimeout);
     }

@@ -9,7 +9,7 @@ use crate::tokens::Caller;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{
     CounterAccount, CounterEntry, CounterMethod, MEMO_LEN_MAX, Money, OrderId, Tender, TransactionKind,
-    TransactionState,
+    TransactionState, order_part,
 };
 use vestibule_web::{minor_digits, round_cash_after};
 
@@ -122,7 +122,7 @@ impl Outflow<'_> {
 
         let require = |is_allowed: bool, why| if is_allowed { Ok(()) } else { Err(ServiceError::NeedsMoneyScope(why)) };
         let account = match self.order {
-            Some(order) => ctx.cluster.order_account(order).await?,
+            Some(order) => ctx.cluster.order(order, order_part::Account).await?,
             None => None,
         };
         if refunded > 0 {

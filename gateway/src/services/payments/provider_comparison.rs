@@ -14,7 +14,8 @@ use crate::common::validation::order_number;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::{
-    Money, MoneyView, OrderId, OrganisationId, ProviderUse, REFERENCES_MAX, Timestamp, TransactionState,
+    GetProviderUse, GetReferenced, InGroup, Money, MoneyView, OrderId, OrganisationId, ProviderUse, REFERENCES_MAX,
+    Timestamp, TransactionState,
 };
 use vestibule_payments::{Account, Cause, ListedReturn, Movements, ReturnState, TakenPayment};
 
@@ -186,7 +187,7 @@ impl AccountComparison<'_> {
         let mut orders = BTreeMap::new();
         for group in ctx.all_groups().await? {
             for chunk in references.chunks(REFERENCES_MAX) {
-                let found = ctx.cluster.referenced(group, chunk.to_vec()).await?;
+                let found = ctx.cluster.read(InGroup(group, GetReferenced(chunk.to_vec()))).await?;
                 orders.extend(chunk.iter().zip(found).filter_map(|(it, found)| Some((it.clone(), found?.0))));
             }
         }
@@ -250,7 +251,7 @@ pub(super) async fn read_provider_use(payments: &PaymentService) -> (ProviderUse
         while let Some(before) = next {
             let page = ctx
                 .cluster
-                .provider_use(group, since, before)
+                .read(InGroup(group, GetProviderUse(since, before)))
                 .await
                 .map_err(|error| failure = Some(error.into()))
                 .unwrap_or_default();

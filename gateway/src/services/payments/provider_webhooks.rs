@@ -12,7 +12,7 @@ use super::service::PaymentService;
 use super::unmatched_payments::UnmatchedPayments;
 use crate::common::error::ServiceError;
 use futures::stream::{self, StreamExt};
-use vestibule_engine::{GroupId, OrderId, TransactionState};
+use vestibule_engine::{GetReferenced, GroupId, InGroup, OrderId, TransactionState};
 use vestibule_payments::{Account, ReturnState, WebhookDetails, WebhookEvent};
 
 /// How many groups are queried concurrently.
@@ -88,7 +88,8 @@ impl PaymentService {
     /// Searches all groups for a provider reference. A group's error is returned only if no other group has a match.
     async fn find_order_by_reference(&self, reference: &str) -> Result<Option<OrderId>, ServiceError> {
         let groups = stream::iter(1..=self.ctx.cache.group_count().await?);
-        let answers = groups.map(|group| self.ctx.cluster.referenced(GroupId(group), vec![reference.to_owned()]));
+        let answers = groups
+            .map(|group| self.ctx.cluster.read(InGroup(GroupId(group), GetReferenced(vec![reference.to_owned()]))));
         let mut answers = answers.buffer_unordered(CONCURRENCY);
         let mut nothing = Ok(None);
         while let Some(answer) = answers.next().await {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
     MoneyView, NoteTransaction, OrderId, OrganisationId, Outcome, PaymentId, RequestId, ShardCommand, Transaction,
-    TransactionKind,
+    TransactionKind, order_part,
 };
 use vestibule_payments::direct::{Direct, Sandbox};
 use vestibule_payments::{Account, Accounts, Capabilities, Payment, ProviderError, ProviderFuture};
@@ -138,7 +138,7 @@ impl PaymentService {
     /// An order with its transactions, from a linearizable read.
     pub(in crate::services) async fn get_order_transactions(&self, id: OrderId) -> Result<MoneyView, ServiceError> {
         self.ctx.cache.check_group(id.group(), no_such_order).await?;
-        Ok(*self.ctx.cluster.order_payments(id).await?.ok_or_else(no_such_order)?)
+        Ok(*self.ctx.cluster.order(id, order_part::Payments).await?.ok_or_else(no_such_order)?)
     }
 
     /// Sends a command that returns a transaction. It uses a new request id, because a replayed response could be

@@ -21,7 +21,7 @@ use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, MoneyView, PollQueue};
+use vestibule_engine::{GetGroups, GetPollQueues, GetPollsDue, GroupId, InGroup, MoneyView, PollQueue};
 
 /// The interval between rounds over all groups. Random jitter is subtracted so that gateways that started together do
 /// not poll together.
@@ -141,9 +141,9 @@ impl Reconciler<'_> {
     async fn shard_groups(&self) -> BTreeSet<GroupId> {
         // Refunds can continue through an outage of the directory only if it has reported that they are not paused.
         let _ = self.payments.restore.cached().await;
-        match self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::AppliedMin(0)).await {
-            Ok(DirectoryAnswer::Groups(groups)) => groups.iter().map(|record| record.group).collect(),
-            _ => BTreeSet::new(),
+        match self.ctx.cluster.ask(GetGroups, Consistency::AppliedMin(0)).await {
+            Ok(groups) => groups.iter().map(|record| record.group).collect(),
+            Err(_) => BTreeSet::new(),
         }
     }
 
@@ -156,7 +156,7 @@ impl Reconciler<'_> {
             consistency = Consistency::Linearizable;
         }
         let now = self.ctx.clock.now();
-        let queues = self.ctx.cluster.poll_queues(group, now, consistency).await?;
+        let queues = self.ctx.cluster.ask(InGroup(group, GetPollQueues(now)), consistency).await?;
         Ok((queues.due, queues.owing))
     }
 
@@ -173,7 +173,7 @@ impl Reconciler<'_> {
         }
         let mut after = None;
         loop {
-            let page = self.ctx.cluster.polls_due(queue, self.ctx.clock.now(), after).await?;
+            let page = self.ctx.cluster.read(GetPollsDue { queue, now: self.ctx.clock.now(), after }).await?;
             for view in page.orders {
                 // The next round returns to this queue.
                 if !self.start_job(view, queue.is_refund, jobs).await? {

@@ -11,8 +11,8 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_request::{SeatRequest, seat_ids};
 use crate::tokens::Caller;
 use vestibule_engine::{
-    LineId, Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, RefundPasses, Refusal, SeatChoice,
-    ShardCommand, ShardQuery,
+    GetRefundAmount, GetRefundQuote, LineId, Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart,
+    RefundPasses, Refusal, SeatChoice, ShardCommand,
 };
 
 /// The part of an order to refund, with seats and areas identified by name.
@@ -105,7 +105,7 @@ impl PaymentService {
                 Refund::Passes(request) => {
                     places = request.line_ids.iter().copied().collect();
                     line_ids.clone_from(&request.line_ids);
-                    let amount = self.ctx.cluster.quoted_amount(id.group(), ShardQuery::RefundQuote(request)).await?;
+                    let amount = self.ctx.cluster.quote(GetRefundQuote(request)).await?;
                     sum = sum.saturating_add(amount.amount);
                     continue;
                 }
@@ -116,8 +116,8 @@ impl PaymentService {
                 OrderPart::Area { area, quantity } => places.areas.push((*area, *quantity)),
                 OrderPart::Amount(_) => {}
             }
-            let amount =
-                self.ctx.cluster.refund_of(request).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
+            let quoted = self.ctx.cluster.read(GetRefundAmount(request)).await?;
+            let amount = quoted.map_err(|refusal| refund_error(refusal, layout, false))?;
             sum = sum.saturating_add(amount.amount);
         }
         let left = refundable_amount(&loaded.order);

@@ -5,7 +5,7 @@ use crate::services::context::Context;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{PausedActivity, RequestId, RestoreStatus, StaffCommand};
+use vestibule_engine::{GetRestoreStatus, PausedActivity, RequestId, RestoreStatus, StaffCommand};
 
 /// The latest restore, as the directory last reported it.
 pub(crate) struct RestoreState {
@@ -25,7 +25,7 @@ impl RestoreState {
 
     /// The latest restore, from a linearizable read. `None` if the cluster was not restored.
     pub(crate) async fn read(&self) -> Result<Option<RestoreStatus>, ServiceError> {
-        let status = self.ctx.cluster.restore_status(Consistency::Linearizable).await?;
+        let status = self.ctx.cluster.read(GetRestoreStatus).await?;
         *self.known.lock() = Some(status);
         Ok(status)
     }
@@ -43,7 +43,7 @@ impl RestoreState {
     pub(crate) async fn are_refunds_paused(&self) -> Result<bool, ServiceError> {
         let was_allowed = self.known.lock().is_some_and(|status| !pauses_refunds(status));
         if was_allowed {
-            let seen = self.ctx.cluster.restore_status(Consistency::AppliedMin(0)).await;
+            let seen = self.ctx.cluster.ask(GetRestoreStatus, Consistency::AppliedMin(0)).await;
             if !seen.is_ok_and(pauses_refunds) {
                 return Ok(false);
             }

@@ -8,8 +8,8 @@ use crate::common::error::ServiceError;
 use std::time::Duration;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    MoneyView, NoteTransaction, OrderId, OrderState, OrganisationId, Outcome, Refusal, RequestId, StaffCommand,
-    UnmatchedPayment,
+    GetUnmatchedPayments, MoneyView, NoteTransaction, OrderId, OrderState, OrganisationId, Outcome, Refusal, RequestId,
+    StaffCommand, UnmatchedPayment,
 };
 use vestibule_payments::{Account, Payment, TakenPayment};
 
@@ -72,7 +72,7 @@ impl UnmatchedPayments<'_> {
             return Ok(false);
         }
         let id = payment_id(order.order, &format!("restored {}", taken.reference));
-        let listed = payments.ctx.cluster.unmatched_payments(seller).await?;
+        let listed = payments.ctx.cluster.read(GetUnmatchedPayments(seller)).await?;
         if listed.len() >= LISTED_MAX || listed.iter().any(|it| it.reference == taken.reference) {
             return Ok(false);
         }

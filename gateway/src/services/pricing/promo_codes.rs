@@ -9,8 +9,8 @@ use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    PRICE_MAX, PromoCode, PromoCodeView, PromoEffect, PromoLimits, PutPromoCode, ShardCommand, ShowtimeChange,
-    ShowtimeId, TicketType, TicketTypeId,
+    GetPricingDetails, GetPricingOptions, GetPromoCodes, PRICE_MAX, PromoCode, PromoCodeView, PromoEffect, PromoLimits,
+    PutPromoCode, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
 };
 
 /// A code of a showtime with the types `from`, for one with the types `to`. `None` if that lacks the type it unlocks.
@@ -47,7 +47,7 @@ impl PricingService {
         id: ShowtimeId,
     ) -> Result<BTreeMap<String, PromoLimits>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.pricing_details(id).await?.promo_limits)
+        Ok(self.ctx.cluster.read(GetPricingDetails(id)).await?.promo_limits)
     }
 
     /// The codes of a showtime of the caller's organisation, in alphabetical order.
@@ -57,7 +57,7 @@ impl PricingService {
         id: ShowtimeId,
     ) -> Result<Vec<PromoCodeView>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.promo_codes(id).await?)
+        Ok(self.ctx.cluster.read(GetPromoCodes(id)).await?)
     }
 
     /// Creates or replaces a code, which keeps its uses.
@@ -75,7 +75,7 @@ impl PricingService {
             PromoEffect::Percent(percent) => ("percentOff", (1..=100).contains(&percent)),
             PromoEffect::Amount(amount) => ("amountOff", (1..=PRICE_MAX).contains(&amount)),
             PromoEffect::Unlock(it) => {
-                ("unlocksTicketType", it.find_in(&self.ctx.cluster.pricing_options(id).await?.types).is_some())
+                ("unlocksTicketType", it.find_in(&self.ctx.cluster.read(GetPricingOptions(id)).await?.types).is_some())
             }
         };
         if !is_valid {

@@ -9,11 +9,11 @@ use crate::common::error::ServiceError;
 use crate::services::context::jobs::Publication;
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ApplyChanges, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, InheritedQuota, Millis, OrganisationId,
-    PROMO_CODES_MAX, PromoCodeView, PutSetting, RequestId, Setting, ShowtimeChange, ShowtimeId, ShowtimeOptions,
-    ShowtimeRecord, ShowtimeState, TicketType, TicketTypeId, Timestamp, TypeLimits, TypeSettings, VenueId,
+    ApplyChanges, DirectoryCommand, EventId, GetEventShowtimes, GetPricingDetails, GetPricingOptions, GetPromoCodes,
+    GetShowtimeRecord, GetSuccession, InheritedQuota, Millis, OrganisationId, PROMO_CODES_MAX, PromoCodeView,
+    PutSetting, RequestId, Setting, ShowtimeChange, ShowtimeId, ShowtimeOptions, ShowtimeRecord, ShowtimeState,
+    TicketType, TicketTypeId, Timestamp, TypeLimits, TypeSettings, VenueId,
 };
 
 /// The prefix of the settings that hold [`PendingTypes`].
@@ -52,7 +52,7 @@ impl PricingService {
         replaced: &[ShowtimeId],
     ) -> Result<Vec<ShowtimeChange>, ServiceError> {
         let cluster = &self.ctx.cluster;
-        let stored = cluster.pricing_options(record.showtime).await?.types;
+        let stored = cluster.read(GetPricingOptions(record.showtime)).await?.types;
         let mut types = if stored.is_empty() { publication.ticket_types.clone() } else { stored };
         let mut codes = BTreeMap::new();
         let mut limited = Vec::new();
@@ -65,12 +65,12 @@ impl PricingService {
             if record.prices.first().is_none_or(|price| price.currency != currency) {
                 continue;
             }
-            let source = cluster.pricing_options(old).await?;
+            let source = cluster.read(GetPricingOptions(old)).await?;
             if types.is_empty() {
                 types.clone_from(&source.types);
             }
-            let own = if source.has_promo_codes { cluster.promo_codes(old).await? } else { Vec::new() };
-            let details = cluster.pricing_details(old).await?;
+            let own = if source.has_promo_codes { cluster.read(GetPromoCodes(old)).await? } else { Vec::new() };
+            let details = cluster.read(GetPricingDetails(old)).await?;
             own_tax = own_tax.or(details.own_tax);
             limits.resize(types.len(), TypeLimits::default());
             let former_tiers = cluster.tier_choices(old).await?;
@@ -147,12 +147,7 @@ impl PricingService {
 
     /// Returns whether all of the draft's showtimes are active.
     async fn copy_to_active(&self, pending: &PendingTypes, event: EventId) -> Result<bool, ServiceError> {
-        let query = DirectoryQuery::Showtimes(event);
-        let DirectoryAnswer::Showtimes(mut records) =
-            self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?
-        else {
-            return Err(ServiceError::internal("unexpected response to the showtimes query"));
-        };
+        let mut records = self.ctx.cluster.read(GetEventShowtimes(event)).await?;
         records.retain(|record| pending.covers(record));
         for record in &records {
             if record.state == ShowtimeState::Active {
@@ -167,12 +162,12 @@ impl PricingService {
     /// The event of a draft's showtimes. `None` if the draft was not published.
     async fn published_event(&self, draft: ShowtimeId) -> Result<Option<EventId>, ServiceError> {
         let cluster = &self.ctx.cluster;
-        let mut record = cluster.showtime_record(draft).await?;
+        let mut record = cluster.read(GetShowtimeRecord(draft)).await?;
         // A showtime with a dedicated group may have a different id from its draft.
         if record.is_none()
-            && let (_, Some(id)) = cluster.succession(draft).await?
+            && let Some(id) = cluster.read(GetSuccession(draft)).await?.successor
         {
-            record = cluster.showtime_record(id).await?;
+            record = cluster.read(GetShowtimeRecord(id)).await?;
         }
         Ok(record.map(|record| record.event))
     }

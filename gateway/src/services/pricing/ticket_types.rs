@@ -10,8 +10,8 @@ use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{
-    Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
-    TypeLimits, TypeSettings,
+    GetPricingDetails, GetPricingOptions, Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeChange,
+    ShowtimeId, TicketType, TicketTypeId, TypeLimits, TypeSettings,
 };
 
 /// The type with this name, preferring one that is on sale.
@@ -28,14 +28,14 @@ impl PricingService {
         id: ShowtimeId,
     ) -> Result<(Arc<Showtime>, PricingOptions), ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        Ok((showtime, self.ctx.cluster.pricing_options(id).await?))
+        Ok((showtime, self.ctx.cluster.read(GetPricingOptions(id)).await?))
     }
 
     /// A showtime's uncached ticket types with all their settings.
     pub(crate) async fn type_settings(&self, id: ShowtimeId) -> Result<Vec<TypeSettings>, ServiceError> {
         let cluster = &self.ctx.cluster;
-        let types = cluster.pricing_options(id).await?.types;
-        let options = cluster.pricing_details(id).await?.options;
+        let types = cluster.read(GetPricingOptions(id)).await?.types;
+        let options = cluster.read(GetPricingDetails(id)).await?.options;
         Ok(TypeSettings::list(&types, &options, &cluster.tier_choices(id).await?))
     }
 

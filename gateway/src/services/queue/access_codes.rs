@@ -13,8 +13,8 @@ use futures::future::try_join_all;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccessCodeView, CODES_AT_ONCE_MAX, Fingerprint, IdentityAnswer, IdentityCommand, IdentityQuery,
-    SHARED_CODE_LEN_MAX, SharedCode, SharedCodeView, ShowtimeId,
+    AccessCodeView, CODES_AT_ONCE_MAX, Fingerprint, GetAccessCode, GetSharedCode, IdentityCommand, SHARED_CODE_LEN_MAX,
+    SharedCode, SharedCodeView, ShowtimeId,
 };
 
 /// The minimum number of letters and digits of a shared code.
@@ -92,17 +92,11 @@ impl AccessCodeService {
         Ok(made)
     }
 
-    async fn ask_about_codes(&self, id: ShowtimeId, query: IdentityQuery) -> Result<IdentityAnswer, ServiceError> {
-        Ok(self.ctx.cluster.ask_identity(id.group(), query, Consistency::Linearizable).await?)
-    }
-
     /// Access to the sale must already have been checked.
     async fn find_code(&self, id: ShowtimeId, typed: &str) -> Result<Option<FoundCode>, ServiceError> {
         for code in invitation_code_ids(self.queue.code_salt(id).await?, typed) {
-            match self.ask_about_codes(id, IdentityQuery::AccessCode(id, code)).await? {
-                IdentityAnswer::AccessCode(Some(view)) => return Ok(Some(FoundCode { id: code, view })),
-                IdentityAnswer::AccessCode(None) => {}
-                _ => return Err(ServiceError::internal("unexpected response to the query for an access code")),
+            if let Some(view) = self.ctx.cluster.read(GetAccessCode(id, code)).await? {
+                return Ok(Some(FoundCode { id: code, view }));
             }
         }
         Ok(None)
@@ -155,10 +149,7 @@ impl AccessCodeService {
 
     pub(crate) async fn get_shared_code(&self, caller: Caller, id: ShowtimeId) -> Result<SharedCodeView, ServiceError> {
         self.queue.get_own_gated(caller, id).await?;
-        match self.ask_about_codes(id, IdentityQuery::SharedCode(id)).await? {
-            IdentityAnswer::SharedCode(view) => Ok(view),
-            _ => Err(ServiceError::internal("unexpected response to the query for the shared code")),
-        }
+        Ok(self.ctx.cluster.read(GetSharedCode(id)).await?)
     }
 
     pub(crate) async fn is_shared_code(

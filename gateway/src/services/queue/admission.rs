@@ -8,7 +8,7 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Grant, PlaceGrant};
 use futures::FutureExt;
 use vestibule_engine::{
-    ClaimAdmission, ExtendSession, JoinQueue, LeaveQueue, Millis, Outcome, ShardAnswer, ShardCommand, ShardQuery,
+    ClaimAdmission, ExtendSession, GetTicket, JoinQueue, KeepsPlace, LeaveQueue, Millis, Outcome, ShardCommand,
     ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
 };
 
@@ -108,10 +108,9 @@ impl QueueService {
             Grant::Access { .. } | Grant::Admission { .. } => 0,
         };
         let index = joined_at.max(self.ctx.cache.ticket_log_index(ticket));
-        let query = ShardQuery::Ticket { showtime: ticket.showtime, number: ticket.number };
-        let pick = |answer| if let ShardAnswer::Ticket(ticket) = answer { ticket } else { None };
-        let found = self.ctx.cluster.find_in_shard(ticket.showtime.group(), &query, index, pick).await?;
-        let ticket = found.map(|(ticket, _)| ticket).filter(|ticket| ticket.user == user).ok_or_else(no_such_ticket)?;
+        let found =
+            self.ctx.cluster.find(GetTicket { showtime: ticket.showtime, number: ticket.number }, index).await?;
+        let ticket = found.filter(|ticket| ticket.user == user).ok_or_else(no_such_ticket)?;
         self.presence.record_ticket(&ticket);
         Ok(ticket)
     }
@@ -191,7 +190,7 @@ impl QueueService {
 
     /// Whether a queue ticket missed its call but keeps its position. Ownership must already have been checked.
     pub(crate) async fn keeps_queue_position(&self, ticket: TicketId) -> Result<bool, ServiceError> {
-        Ok(self.ctx.cluster.keeps_place(ticket).await?)
+        Ok(self.ctx.cluster.read(KeepsPlace { showtime: ticket.showtime, number: ticket.number }).await?)
     }
 
     /// For a pre-queue ticket, the time until the sale opens. The ticket's state does not change before then.

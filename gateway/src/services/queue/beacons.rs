@@ -10,8 +10,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::Applied;
-use vestibule_engine::{GroupId, Millis, PlannedBeacon, RecordBeacon, RequestId, ShardCommand, ShowtimeId, Timestamp};
+use vestibule_cluster::{Applied, Consistency};
+use vestibule_engine::{
+    GetBeacons, GroupId, InGroup, Millis, PlannedBeacon, RecordBeacon, RequestId, ShardCommand, ShowtimeId, Timestamp,
+};
 
 /// How often the groups are queried for the rounds their queues need.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(10);
@@ -74,7 +76,8 @@ impl BeaconWatcher {
     async fn refresh(&mut self, service: &QueueService) {
         let count = service.ctx.cache.group_count().await.unwrap_or_default();
         for group in (1..=count).map(GroupId) {
-            match service.ctx.cluster.planned_beacons(group).await.map_err(ServiceError::from) {
+            let answer = service.ctx.cluster.ask(InGroup(group, GetBeacons), Consistency::AppliedMin(0)).await;
+            match answer.map_err(ServiceError::from) {
                 Ok(planned) => drop(self.planned.insert(group, planned)),
                 Err(error) => {
                     tracing::debug!(%group, code = %error.code(), "failed to query planned beacon rounds")

@@ -13,7 +13,8 @@ use std::sync::Arc;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BuyerView, HoldAnswer, HoldId, OrderId, Sale, ShardAnswer, ShardQuery, ShowtimeId, TicketId, Timestamp, UserId,
+    BuyerView, GetBuyer, GetHold, GetHoldings, GetTicketOf, GetWaitlistEntryOf, HoldAnswer, HoldId, InGroup, OrderId,
+    Sale, ShowtimeId, TicketId, Timestamp, UserId, order_part,
 };
 
 /// Only this many of the newest orders are shown.
@@ -51,8 +52,8 @@ impl QueueService {
                 if may_have_entry(&state, &status.view.sale, self.ctx.clock.now()) {
                     let owner = entry_owner(caller);
                     let consistency = Consistency::AppliedMin(index);
-                    let found = self.ctx.cluster.waitlist_entry_of(showtime.id(), owner, consistency).await?;
-                    state.entry = found.map(|(entry, _)| Box::new(entry));
+                    let query = GetWaitlistEntryOf { showtime: showtime.id(), user: owner };
+                    state.entry = self.ctx.cluster.ask(query, consistency).await?;
                 }
                 let state = Arc::new(state);
                 let read_at = Instant::now();
@@ -94,7 +95,7 @@ impl QueueService {
 
     /// The order that was made from a hold of the caller, paid or not.
     pub(crate) async fn order_of_hold(&self, caller: Caller, hold: HoldId) -> Result<Option<OrderId>, ServiceError> {
-        let found = self.ctx.cluster.holdings(hold.group(), caller.buyer()?).await?;
+        let found = self.ctx.cluster.read(InGroup(hold.group(), GetHoldings(caller.buyer()?))).await?;
         let order = found.orders.iter().find(|order| order.hold == hold && caller.covers_showtime(order.showtime));
         Ok(order.map(|order| order.order))
     }
@@ -105,23 +106,12 @@ impl QueueService {
         (showtime, user): (ShowtimeId, UserId),
         index_min: u64,
     ) -> Result<(BuyerState, u64), ServiceError> {
-        let group = showtime.group();
+        let cluster = &self.ctx.cluster;
         let consistency = Consistency::AppliedMin(index_min);
-        let query = ShardQuery::TicketOf { showtime, user };
-        let (ShardAnswer::Ticket(ticket), position) = self.ctx.cluster.ask_shard(group, &query, consistency).await?
-        else {
-            return Err(ServiceError::internal("unexpected response to the ticket query"));
-        };
+        let (ticket, position) = cluster.ask_with_position(GetTicketOf { showtime, user }, consistency).await?;
         let consistency = Consistency::AppliedMin(position.index);
-        let read_buyer = async |showtime| match self
-            .ctx
-            .cluster
-            .ask_shard(group, &ShardQuery::Buyer { showtime, user }, consistency)
-            .await?
-        {
-            (ShardAnswer::Buyer(buyer), _) => Ok(buyer.unwrap_or_default()),
-            _ => Err(ServiceError::internal("unexpected response to the buyer query")),
-        };
+        let read_buyer =
+            async |showtime| cluster.ask(GetBuyer { showtime, user }, consistency).await.map(Option::unwrap_or_default);
         let BuyerView { holds, orders, taken } = read_buyer(showtime).await?;
         let taken_in_tour = match showtime.tour() {
             Some(tour) if !showtime.is_round() => read_buyer(tour.first_round()).await?.taken,
@@ -130,18 +120,13 @@ impl QueueService {
         let mut state = BuyerState { ticket, taken, taken_in_tour, ..BuyerState::default() };
         for hold in holds {
             // A hold that has ended meanwhile is left out.
-            if let (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) =
-                self.ctx.cluster.ask_shard(group, &ShardQuery::Hold(hold), consistency).await?
-            {
+            if let HoldAnswer::Live(hold) = cluster.ask(GetHold(hold), consistency).await? {
                 state.holds.push(*hold);
             }
         }
-        for &order in orders.iter().skip(orders.len().saturating_sub(ORDERS_MAX)) {
-            if let (ShardAnswer::Order(Some(order)), _) =
-                self.ctx.cluster.ask_shard(group, &ShardQuery::Order(order), consistency).await?
-            {
-                state.orders.push(*order);
-            }
+        let newest = orders[orders.len().saturating_sub(ORDERS_MAX)..].to_vec();
+        for (_, order) in cluster.orders(newest, order_part::View, consistency).await? {
+            state.orders.push(*order);
         }
         Ok((state, position.index))
     }

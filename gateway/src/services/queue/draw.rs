@@ -7,7 +7,11 @@ use crate::drand::Chain;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::bodies::draw::PublicDraw;
-use vestibule_engine::{DrawView, Entrants, Inclusion, ShardAnswer, ShardQuery, ShowtimeId, TicketId};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    DrawView, Entrants, GetDraw, GetDrawReceipt, GetDrawTimes, GetEntrants, GetInclusion, Inclusion, ShowtimeId,
+    TicketId,
+};
 
 /// The proof that a queue ticket is included in a draw.
 pub(crate) struct DrawInclusionProof {
@@ -19,20 +23,17 @@ pub(crate) struct DrawInclusionProof {
 impl QueueService {
     pub(crate) async fn get_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, ServiceError> {
         let id = showtime.id();
-        let group = showtime.group();
-        let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
-        let found = self.ctx.cluster.find_in_shard(group, &ShardQuery::Draw(id), 0, pick).await?;
-        let (draw, _) = found.ok_or_else(no_such_showtime)?;
+        let draw = self.ctx.cluster.find(GetDraw(id), 0).await?.ok_or_else(no_such_showtime)?;
         let entrants = match &draw.bundle {
             Some(bundle) => Some(Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root }),
-            None => self.ctx.cluster.entrants(id).await?,
+            None => self.ctx.cluster.ask(GetEntrants(id), Consistency::AppliedMin(0)).await?,
         };
         // These settings cannot change after the first buyer joins, so the cached status is sufficient.
         let sale = &showtime.status().await?.view.sale;
         let plan = sale.beacon.clone();
         let opens_at = sale.opens_at;
         let lots_until = sale.lots_until();
-        let times = self.ctx.cluster.draw_times(id).await?;
+        let times = self.ctx.cluster.ask(GetDrawTimes(id), Consistency::AppliedMin(0)).await?;
         let DrawView { commitment, bundle } = draw;
         Ok(PublicDraw { commitment, plan, opens_at, lots_until, times, entrants, bundle })
     }
@@ -61,14 +62,12 @@ impl QueueService {
     ) -> Result<DrawInclusionProof, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
         let TicketId { showtime, number } = ticket;
-        let pick = |answer| if let ShardAnswer::Receipt(receipt) = answer { receipt } else { None };
-        let query = ShardQuery::Receipt { showtime, number };
-        if let Some((receipt, _)) = self.ctx.cluster.find_in_shard(showtime.group(), &query, 0, pick).await? {
+        if let Some(receipt) = self.ctx.cluster.find(GetDrawReceipt { showtime, number }, 0).await? {
             let vestibule_engine::Receipt { number, subject_hash, leaf, proof, merkle_root, place } = *receipt;
             let inclusion = Box::new(Inclusion { number, subject_hash, leaf, proof, merkle_root });
             return Ok(DrawInclusionProof { inclusion, place: Some(place) });
         }
-        let inclusion = self.ctx.cluster.inclusion(ticket).await?;
+        let inclusion = self.ctx.cluster.read(GetInclusion { showtime, number }).await?;
         let inclusion = inclusion.ok_or(ServiceError::NoReceipt)?;
         Ok(DrawInclusionProof { inclusion, place: None })
     }

@@ -14,8 +14,8 @@ use vestibule_api::hex::hex;
 use vestibule_auth::proof_of_work;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, IdentityAnswer, IdentityCommand,
-    IdentityQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, TourId, UserId, codec, fingerprint, fold_code,
+    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, GetGate, GetUnusedCodes, IdentityCommand,
+    Refusal, SaleAudience, ShardCommand, ShowtimeId, TourId, UserId, codec, fingerprint, fold_code,
 };
 
 /// The lifetime of a proof-of-work challenge.
@@ -70,10 +70,7 @@ impl QueueService {
         let consistency = if bypass_cache { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
             self.ctx.cache.check_group(id.group(), no_such_showtime).await?;
-            match self.ctx.cluster.ask_identity(id.group(), IdentityQuery::Gate(id), consistency).await? {
-                IdentityAnswer::Gate(view) => Ok(view),
-                _ => Err(ServiceError::internal("unexpected response to the query for the gate")),
-            }
+            Ok(self.ctx.cluster.ask(GetGate(id), consistency).await?)
         };
         self.gates.get(id, |_| !bypass_cache, read).await
     }
@@ -153,11 +150,8 @@ impl QueueService {
         limit: usize,
     ) -> Result<(Vec<Fingerprint>, Option<Fingerprint>), ServiceError> {
         self.get_own_gated(caller, id).await?;
-        let query = IdentityQuery::UnusedCodes(id, from, limit.min(CODES_AT_ONCE_MAX) as u32);
-        match self.ctx.cluster.ask_identity(id.group(), query, Consistency::Linearizable).await? {
-            IdentityAnswer::UnusedCodes(codes, next) => Ok((codes, next)),
-            _ => Err(ServiceError::internal("unexpected response to the query for invitation codes")),
-        }
+        let query = GetUnusedCodes(id, from, limit.min(CODES_AT_ONCE_MAX) as u32);
+        Ok(self.ctx.cluster.read(query).await?)
     }
 
     /// Withdraws those of the invitation codes that are unused.

@@ -11,8 +11,8 @@ use std::time::Duration;
 use tokio::time::{MissedTickBehavior, interval, sleep};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    GroupId, HEARD_MAX, Method, QueueState, ReportPresence, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    ShowtimeView, TicketNumber,
+    GetTicketOf, GroupId, HEARD_MAX, Method, QueueState, ReportPresence, ShardCommand, ShowtimeId, ShowtimeView,
+    TicketNumber,
 };
 
 /// The engine treats a buyer as absent after four of these intervals.
@@ -118,9 +118,9 @@ impl QueueService {
                 KnownTicketState::Inside(_) | KnownTicketState::Outside => buyer.is_stale,
             });
         let read = stream::iter(unsure.into_iter().take(READ_MAX)).map(|buyer| async move {
-            let query = ShardQuery::TicketOf { showtime: status.showtime, user: buyer.user };
-            match self.ctx.cluster.ask_shard(status.showtime.group(), &query, Consistency::AppliedMin(0)).await {
-                Ok((ShardAnswer::Ticket(ticket), _)) => {
+            let query = GetTicketOf { showtime: status.showtime, user: buyer.user };
+            match self.ctx.cluster.ask(query, Consistency::AppliedMin(0)).await {
+                Ok(ticket) => {
                     let known = ticket.as_ref().map_or(KnownTicketState::Outside, KnownTicketState::of);
                     self.presence.set_ticket_state((seen_on, buyer.user), known);
                     known

@@ -7,8 +7,7 @@ use crate::common::validation::{self, check_line};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::notifications::emails::to_language_code;
 use crate::tokens::Caller;
-use vestibule_cluster::Consistency;
-use vestibule_engine::{Contact, GroupId, Millis, PutContact, ShardCommand, TicketId};
+use vestibule_engine::{Contact, GetContact, GroupId, Millis, PutContact, ShardCommand, TicketId};
 use vestibule_web::Language;
 
 const DAY: Millis = Millis(24 * 60 * 60_000);
@@ -69,7 +68,8 @@ impl QueueService {
         ticket: TicketId,
     ) -> Result<Option<Contact>, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
-        Ok(self.ctx.cluster.contact(ticket, Consistency::Linearizable).await?.map(|found| found.1))
+        let query = GetContact { showtime: ticket.showtime, number: ticket.number };
+        Ok(self.ctx.cluster.read(query).await?.map(|found| found.1))
     }
 
     /// Replaces the caller's contact details, or removes them if no contact method is given.

@@ -11,8 +11,8 @@ use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Denial, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, OrderId, OrderState, Outcome, Refusal,
-    RequestId, ShardCommand, ShowtimeId, UserId, WaitlistEntry,
+    Denial, EnterWaitlist, GetHoldings, GetWaitlistEntry, GetWaitlistEntryOf, InGroup, JoinWaitlist, LeaveWaitlist,
+    Millis, OfferId, OrderId, OrderState, Outcome, Refusal, RequestId, ShardCommand, ShowtimeId, UserId, WaitlistEntry,
 };
 use vestibule_notifications::OfferLink;
 use vestibule_web::Language;
@@ -90,8 +90,9 @@ impl QueueService {
         if !caller.covers_showtime(id) {
             return Ok(None);
         }
-        let found = self.ctx.cluster.waitlist_entry_of(id, entry_owner(caller), Consistency::Linearizable).await?;
-        Ok(found.map(|(entry, index)| EntryWithShowtime { entry, showtime, index }))
+        let query = GetWaitlistEntryOf { showtime: id, user: entry_owner(caller) };
+        let (found, position) = self.ctx.cluster.ask_with_position(query, Consistency::Linearizable).await?;
+        Ok(found.map(|entry| EntryWithShowtime { entry: *entry, showtime, index: position.index }))
     }
 
     /// The caller's entry with this id.
@@ -125,11 +126,12 @@ impl QueueService {
 
     /// The buyer of a link, restricted to its showtime. `None` if the offer has ended.
     pub(crate) async fn open_offer_link(&self, link: OfferLink) -> Result<Option<Caller>, ServiceError> {
-        let found = self.ctx.cluster.waitlist_entry(link.entry).await?;
-        let is_current = |(entry, _): &(WaitlistEntry, u64)| {
+        let (found, position) =
+            self.ctx.cluster.ask_with_position(GetWaitlistEntry(link.entry), Consistency::Linearizable).await?;
+        let is_current = found.is_some_and(|entry| {
             (entry.view.showtime, entry.view.user, entry.view.hold) == (link.showtime, link.user, Some(link.hold))
-        };
-        Ok(found.filter(is_current).map(|(_, index)| self.link_caller(link.user, link.showtime, index)))
+        });
+        Ok(is_current.then(|| self.link_caller(link.user, link.showtime, position.index)))
     }
 
     /// Like [`Self::open_offer_link`], but also accepts an offer that has just been ordered.
@@ -137,7 +139,7 @@ impl QueueService {
         if let Some(caller) = self.open_offer_link(link).await? {
             return Ok(Some(caller));
         }
-        let orders = self.ctx.cluster.holdings(link.hold.group(), link.user).await?.orders;
+        let orders = self.ctx.cluster.read(InGroup(link.hold.group(), GetHoldings(link.user))).await?.orders;
         let now = self.ctx.clock.now();
         let is_ordered = orders.iter().any(|it| {
             it.hold == link.hold && (it.state == OrderState::PendingPayment || now < it.placed_at + RESUBMISSION_WINDOW)
@@ -150,7 +152,7 @@ impl QueueService {
         &self,
         link: OfferLink,
     ) -> Result<Option<(OrderId, Caller)>, ServiceError> {
-        let orders = self.ctx.cluster.holdings(link.hold.group(), link.user).await?.orders;
+        let orders = self.ctx.cluster.read(InGroup(link.hold.group(), GetHoldings(link.user))).await?.orders;
         let unpaid = orders.iter().find(|it| it.hold == link.hold && it.state == OrderState::PendingPayment);
         Ok(unpaid.map(|it| (it.order, self.link_caller(link.user, link.showtime, 0))))
     }

@@ -9,7 +9,8 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Millis, OFFER_TTL_MAX, RequestId, SetWaitlistTerms, ShardCommand, ShowtimeId, WaitlistStatus, WaitlistTerms,
+    GetWaitlistStatus, Millis, OFFER_TTL_MAX, RequestId, SetWaitlistTerms, ShardCommand, ShowtimeId, WaitlistStatus,
+    WaitlistTerms,
 };
 
 /// An offer lasts through a night or a working day. Without settings, the engine would end it after a few minutes.
@@ -83,13 +84,13 @@ impl QueueService {
     }
 
     async fn read_waitlist_status(&self, id: ShowtimeId) -> Result<WaitlistStatus, ServiceError> {
-        self.ctx.cluster.waitlist_status(id, Consistency::Linearizable).await?.ok_or_else(no_such_showtime)
+        self.ctx.cluster.read(GetWaitlistStatus(id)).await?.ok_or_else(no_such_showtime)
     }
 
     /// Whether buyers can join a waitlist, up to two seconds stale.
     pub(crate) async fn waitlist_availability(&self, id: ShowtimeId) -> Result<WaitlistAvailability, ServiceError> {
         let read = async {
-            let status = self.ctx.cluster.waitlist_status(id, Consistency::AppliedMin(0)).await?;
+            let status = self.ctx.cluster.ask(GetWaitlistStatus(id), Consistency::AppliedMin(0)).await?;
             let terms = status.as_ref().and_then(|status| status.terms).unwrap_or(DEFAULT_TERMS);
             let is_accepting = status.is_some_and(|status| status.is_accepting);
             Ok::<_, ServiceError>(WaitlistAvailability { is_accepting, terms })

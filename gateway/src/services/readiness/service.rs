@@ -21,9 +21,8 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    IdentityAnswer, IdentityQuery, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus, Sale,
+    GetGroupOccupancy, GetSharedCode, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus, Sale,
     SaleAudience, ShowtimeId, Timestamp, TourId, TypeSettings,
 };
 use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
@@ -118,7 +117,7 @@ impl ReadinessService {
             // It takes the queue of its tour.
             return Ok(warnings);
         }
-        let occupancy = self.ctx.cluster.group_occupancy(draft.id).await?;
+        let occupancy = self.ctx.cluster.read(GetGroupOccupancy(draft.id)).await?;
         let wants_own_shard = outline.crowd.is_hot();
         let others = occupancy.map(|it| if wants_own_shard { it.elsewhere.unwrap_or(u64::MAX) } else { it.others });
         let standing = layout.iter().flat_map(|it| &it.map.areas).map(|area| u64::from(area.capacity));
@@ -178,7 +177,7 @@ impl ReadinessService {
         let mut gates = status.sale.phases.iter().filter_map(|phase| phase.gate.as_ref()).chain([&status.sale.gate]);
         let needs_codes = gates.any(|gate| gate.admits == SaleAudience::Invited);
         let is_undrawn = matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue);
-        let occupancy = self.ctx.cluster.group_occupancy(id).await?;
+        let occupancy = self.ctx.cluster.read(GetGroupOccupancy(id)).await?;
         let reserving = id.tour().map_or(id, TourId::first_round);
         let in_tour = status.tour().map(|tour| tour.dates.iter().map(|it| u64::from(it.available)).sum());
         Ok(QueueFacts {
@@ -201,15 +200,7 @@ impl ReadinessService {
         if self.queue.get_gate(id, true).await?.codes > 0 {
             return Ok(true);
         }
-        match self
-            .ctx
-            .cluster
-            .ask_identity(id.group(), IdentityQuery::SharedCode(id), Consistency::Linearizable)
-            .await?
-        {
-            IdentityAnswer::SharedCode(view) => Ok(view.code.is_some()),
-            _ => Err(ServiceError::internal("unexpected response to the query for the shared code")),
-        }
+        Ok(self.ctx.cluster.read(GetSharedCode(id)).await?.code.is_some())
     }
 
     fn overdue_round(&self, sale: &Sale) -> Option<u64> {

@@ -6,7 +6,8 @@ use crate::common::error::ServiceError;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use vestibule_api::bodies::readiness::{READINESS_SETTING, ReadinessBody};
-use vestibule_engine::{GroupId, Millis, Opening, RequestId, Timestamp};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{GetOpenings, GroupId, InGroup, Millis, Opening, RequestId, Timestamp};
 use vestibule_notifications::site_settings;
 
 const INTERVAL: Duration = Duration::from_secs(30);
@@ -60,7 +61,8 @@ impl ReadinessService {
     async fn upcoming_openings(&self, until: Timestamp) -> Result<Vec<Opening>, ServiceError> {
         let mut all = Vec::new();
         for group in (1..=self.ctx.cache.group_count().await?).map(GroupId) {
-            all.extend(self.ctx.cluster.openings(group, until).await.unwrap_or_default());
+            let openings = self.ctx.cluster.ask(InGroup(group, GetOpenings(until)), Consistency::AppliedMin(0)).await;
+            all.extend(openings.unwrap_or_default());
         }
         all.sort_unstable();
         let together = all.chunk_by(|one, other| one.at == other.at);

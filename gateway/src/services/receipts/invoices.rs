@@ -7,13 +7,13 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use futures::stream::{self, StreamExt, TryStreamExt};
 use vestibule_engine::{
-    AmendOrder, BillingAddress, OrderAmendment, OrderId, OrderReceipts, OrderState, OrderView, PostalAddress,
-    SetBillingAddress, ShardCommand, UserId,
+    AmendOrder, BillingAddress, GetDocumentContents, GetOrderReceipts, OrderAmendment, OrderId, OrderReceipts,
+    OrderState, OrderView, PostalAddress, SetBillingAddress, ShardCommand, UserId,
 };
 
 impl ReceiptService {
     pub(crate) async fn get_order_receipts(&self, order: &OrderView) -> Result<OrderReceipts, ServiceError> {
-        Ok(self.ctx.cluster.order_receipts(order.order).await?)
+        Ok(self.ctx.cluster.read(GetOrderReceipts(order.order)).await?)
     }
 
     /// Turns an order's receipts into invoices, or corrects their address.
@@ -47,7 +47,7 @@ impl ReceiptService {
 
     /// The fields of an order's current billing address.
     pub(crate) async fn get_postal_address(&self, order: &OrderView) -> Result<Option<PostalAddress>, ServiceError> {
-        Ok(self.ctx.cluster.document_contents(order.order).await?.pop().and_then(|it| it.buyer_address))
+        Ok(self.ctx.cluster.read(GetDocumentContents(order.order)).await?.pop().and_then(|it| it.buyer_address))
     }
 
     /// The billing addresses that these orders have.
@@ -55,7 +55,7 @@ impl ReceiptService {
         &self,
         orders: Vec<OrderId>,
     ) -> Result<Vec<(OrderId, BillingAddress)>, ServiceError> {
-        let reads = stream::iter(orders.clone()).map(|order| self.ctx.cluster.order_receipts(order));
+        let reads = stream::iter(orders.clone()).map(|order| self.ctx.cluster.read(GetOrderReceipts(order)));
         let found: Vec<OrderReceipts> = reads.buffered(CONCURRENCY).try_collect().await?;
         Ok(orders.into_iter().zip(found).filter_map(|(order, it)| Some((order, it.invoice?.billing))).collect())
     }

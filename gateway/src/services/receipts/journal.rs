@@ -11,7 +11,8 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
-    Currency, GroupId, Money, ReceiptFilter, ReceiptKind, ShowtimeId, TaxRate, TaxReceipt, TaxTotal,
+    Currency, GetReceipts, GroupId, InGroup, Money, ReceiptFilter, ReceiptKind, ShowtimeId, TaxRate, TaxReceipt,
+    TaxTotal,
 };
 use vestibule_web::Language;
 
@@ -113,7 +114,7 @@ impl ReceiptService {
     async fn read_receipts(&self, group: GroupId, mut filter: ReceiptFilter) -> Result<Vec<TaxReceipt>, ServiceError> {
         let mut receipts = Vec::new();
         loop {
-            let page = self.ctx.cluster.receipts(group, filter).await?;
+            let page = self.ctx.cluster.read(InGroup(group, GetReceipts(filter))).await?;
             for mut receipt in page.receipts {
                 receipt.lines = Vec::new();
                 receipts.push(receipt);

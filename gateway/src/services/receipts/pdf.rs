@@ -11,8 +11,8 @@ use jiff::tz::TimeZone;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_documents::{Receipt, isolate, receipts_pdf};
 use vestibule_engine::{
-    CategoryId, Currency, DocumentContent, DocumentDetails, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal,
-    ShowtimeOptions, TaxRate, TaxReceipt, TaxTerms, Timestamp,
+    CategoryId, Currency, DocumentContent, DocumentDetails, GetDocumentContents, GetShowtimeRecord, Invoice, OrderView,
+    ReceiptKind, ReceiptLine, Refusal, ShowtimeOptions, TaxRate, TaxReceipt, TaxTerms, Timestamp,
 };
 use vestibule_notifications::{File, seats};
 use vestibule_web::views::{Moment, Money};
@@ -33,14 +33,15 @@ impl ReceiptService {
         };
         let made_at = found.invoice.as_ref().map_or(last.at, |invoice| invoice.at.max(last.at));
         let showtime = self.ctx.cache.showtime(order.showtime).await?;
-        let mut contents = self.ctx.cluster.document_contents(order.order).await?;
+        let mut contents = self.ctx.cluster.read(GetDocumentContents(order.order)).await?;
         // A receipt may have been issued between the two reads.
         let mut unstored = DocumentContent::default();
         unstored.invoice.clone_from(&found.invoice);
         contents.resize(found.receipts.len(), unstored);
         let mut current = Box::default();
         if contents.iter().any(|it| it.details.is_none()) {
-            let record = self.ctx.cluster.showtime_record(order.showtime).await?.ok_or(Refusal::NoSuchShowtime)?;
+            let record =
+                self.ctx.cluster.read(GetShowtimeRecord(order.showtime)).await?.ok_or(Refusal::NoSuchShowtime)?;
             current = self
                 .ctx
                 .document_details(&record, self.ctx.organisation_tax_terms(record.organisation).await?.as_ref())

@@ -14,8 +14,9 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
-    BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, Job, Millis, OrganisationId, PutSetting, Secret,
-    ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TaxGapFilter, TaxRate, TaxTerms,
+    BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, GetPricingDetails, GetPricingOptions, GetTaxGaps, InGroup,
+    Job, Millis, OrganisationId, PutSetting, Secret, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    TaxGapFilter, TaxRate, TaxTerms,
 };
 
 /// How long after its start a showtime still gets new terms. The counter sells during shows, which may last for days.
@@ -124,7 +125,7 @@ impl ReceiptService {
             TaxGapFilter { organisation, terms: tax.terms.clone(), includes_exempt: tax.exemption_note.is_empty() };
         let mut gaps = BTreeSet::new();
         for group in self.ctx.organisation_groups(organisation).await.ok()? {
-            gaps.extend(self.ctx.cluster.tax_gaps(group, filter.clone()).await.ok()?);
+            gaps.extend(self.ctx.cluster.read(InGroup(group, GetTaxGaps(Box::new(filter.clone())))).await.ok()?);
         }
         Some(gaps)
     }
@@ -137,7 +138,7 @@ impl ReceiptService {
         tax: &OrganisationTax,
         update: Option<u64>,
     ) -> (Option<ShowtimeRecord>, bool) {
-        let options = self.ctx.cluster.pricing_options(record.showtime).await.unwrap_or_default();
+        let options = self.ctx.cluster.read(GetPricingOptions(record.showtime)).await.unwrap_or_default();
         let is_current = if let Some(job) = update {
             let applied = async {
                 let details = ShowtimeChange::DocumentDetails(self.ctx.document_details(&record, Some(tax)).await?);
@@ -169,7 +170,7 @@ impl ReceiptService {
         id: ShowtimeId,
     ) -> Result<Option<(TaxRate, String)>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.pricing_details(id).await?.own_tax)
+        Ok(self.ctx.cluster.read(GetPricingDetails(id)).await?.own_tax)
     }
 
     pub(crate) async fn set_own_rate(

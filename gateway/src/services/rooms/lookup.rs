@@ -6,7 +6,7 @@ use crate::common::error::{ServiceError, no_such_room};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{DirectoryQuery, QueueState, RoomId, RoomRecord, ShardCommand};
+use vestibule_engine::{GetRoom, QueueState, RoomId, RoomRecord, ShardCommand};
 
 /// A room this old is refreshed in the background.
 const REFRESH_AFTER: Duration = Duration::from_secs(2);
@@ -66,7 +66,7 @@ impl RoomService {
     }
 
     pub(super) async fn read_room(&self, id: RoomId, consistency: Consistency) -> Result<RoomRecord, ServiceError> {
-        self.ctx.cluster.rooms(&DirectoryQuery::Room(id), consistency).await?.pop().ok_or_else(no_such_room)
+        self.ctx.cluster.ask(GetRoom(id), consistency).await?.ok_or_else(no_such_room)
     }
 
     /// Reads a room and the state of its run, and caches them.

@@ -17,8 +17,8 @@ use vestibule_api::Code;
 use vestibule_api::bodies::rooms::{RoomInput, RoomRunInput};
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_engine::{
-    ChangeRoom, DirectoryCommand, DirectoryQuery, OrganisationId, Outcome, PurgeShowtime, Refusal, RequestId,
-    RoomChange, RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId, UpdateSale,
+    ChangeRoom, DirectoryCommand, GetRooms, OrganisationId, Outcome, PurgeShowtime, Refusal, RequestId, RoomChange,
+    RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId, UpdateSale,
 };
 
 /// How often a change without `If-Match` is tried while others change the room.
@@ -52,8 +52,8 @@ impl RoomService {
 
     /// The rooms of the caller's organisation, by name.
     pub(crate) async fn list_rooms(&self, caller: Caller) -> Result<Vec<Arc<Room>>, ServiceError> {
-        let query = DirectoryQuery::Rooms(caller.organiser()?.organisation()?);
-        let mut records = self.ctx.cluster.rooms(&query, Linearizable).await?;
+        let query = GetRooms(caller.organiser()?.organisation()?);
+        let mut records = self.ctx.cluster.read(query).await?;
         records.sort_by_cached_key(|record| record.settings.name.to_lowercase());
         try_join_all(records.into_iter().map(|record| self.with_run(record, true))).await
     }

@@ -14,8 +14,8 @@ use std::time::Duration;
 use vestibule_api::bodies::rooms::RoomRunInput;
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_engine::{
-    AccountNotice, DirectoryQuery, Millis, QueueState, RequestId, RoomChange, RoomRecord, Sale, SalePatch,
-    ShardCommand, UpdateSale,
+    AccountNotice, GetRooms, Millis, QueueState, RequestId, RoomChange, RoomRecord, Sale, SalePatch, ShardCommand,
+    UpdateSale,
 };
 
 const INTERVAL: Duration = Duration::from_secs(60 * 60);
@@ -42,7 +42,7 @@ impl RoomService {
 
     async fn check_rooms(&self) -> Result<(), ServiceError> {
         for organisation in list_organisation_ids(&self.ctx).await? {
-            for record in self.ctx.cluster.rooms(&DirectoryQuery::Rooms(organisation), Linearizable).await? {
+            for record in self.ctx.cluster.read(GetRooms(organisation)).await? {
                 let room = record.room;
                 // An unavailable group must not hold up the rooms of other groups. Two weeks remain for another try.
                 if let Err(error) = Box::pin(self.check_room(record)).await {

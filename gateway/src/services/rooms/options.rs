@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_api::bodies::rooms::{RoomInput, RoomOptions};
 use vestibule_cluster::Consistency;
-use vestibule_engine::{DirectoryQuery, OrganisationId, RequestId, RoomId, RoomRecord};
+use vestibule_engine::{GetRooms, OrganisationId, RequestId, RoomId, RoomRecord};
 
 const SETTING: &str = "room-options";
 const NAMES: [&str; 5] = ["enabled", "renew", "crossSite", "autoAdmit", "openEnded"];
@@ -82,7 +82,7 @@ impl RoomService {
                     *known = (version, value);
                 }
             }
-            let rooms = self.ctx.cluster.rooms(&DirectoryQuery::Rooms(organisation), Consistency::Linearizable).await?;
+            let rooms = self.ctx.cluster.read(GetRooms(organisation)).await?;
             stored.retain(|id, _| rooms.iter().any(|it| it.room.0 == *id));
             match self
                 .ctx

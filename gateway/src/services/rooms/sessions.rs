@@ -4,7 +4,7 @@ use super::room::Room;
 use super::service::RoomService;
 use crate::common::error::{ServiceError, no_such_ticket};
 use std::sync::atomic::Ordering;
-use vestibule_engine::{LeaveQueue, Refusal, ShardAnswer, ShardCommand, ShardQuery, TicketId, TicketView};
+use vestibule_engine::{GetTicket, LeaveQueue, Refusal, ShardCommand, TicketId, TicketView};
 
 impl RoomService {
     /// Records in memory that an admitted visitor is active. The next presence report restarts their idle timeout.
@@ -24,15 +24,7 @@ impl RoomService {
         TicketId { showtime, number }: TicketId,
         index_min: u64,
     ) -> Result<TicketView, ServiceError> {
-        let query = ShardQuery::Ticket { showtime, number };
-        let pick = |answer| if let ShardAnswer::Ticket(ticket) = answer { ticket } else { None };
-        Ok(self
-            .ctx
-            .cluster
-            .find_in_shard(showtime.group(), &query, index_min, pick)
-            .await?
-            .ok_or_else(no_such_ticket)?
-            .0)
+        self.ctx.cluster.find(GetTicket { showtime, number }, index_min).await?.ok_or_else(no_such_ticket)
     }
 
     /// Ends a session, so that the next visitor is admitted. The caller must have checked who asks. Idempotent.

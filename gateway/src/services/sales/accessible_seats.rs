@@ -9,7 +9,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use vestibule_cluster::ClusterCalls;
-use vestibule_engine::{KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
+use vestibule_engine::{GetAccessibleHours, KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
 
 /// Buyers who need accessible seats plan ahead, so by default unsold ones go on general sale on the last day.
 const DEFAULT_OPENS_HOURS: u32 = 24;
@@ -68,7 +68,7 @@ impl SalesService {
         if showtime.layout.accessible.is_empty() {
             return Ok(None);
         }
-        Ok(self.ctx.cluster.accessible_hours(showtime.id()).await?)
+        Ok(self.ctx.cluster.read(GetAccessibleHours(showtime.id())).await?)
     }
 
     /// Whether a buyer must currently confirm the need for an accessible seat.

@@ -11,7 +11,8 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
-    JobOption, Millis, OrganisationId, RequestId, SeatMap, ShowtimeChange, ShowtimeId, ShowtimeRecord, VenueId,
+    GetShowtimeRecord, JobOption, Millis, OrganisationId, RequestId, SeatMap, ShowtimeChange, ShowtimeId,
+    ShowtimeRecord, VenueId,
 };
 
 /// How many events are queried concurrently.
@@ -20,7 +21,7 @@ const EVENT_CONCURRENCY: usize = 16;
 /// One step of a plan correction. Idempotent.
 pub(super) async fn install_seat_map(ctx: &Context, job: u64, id: ShowtimeId) -> Result<(), ServiceError> {
     let ShowtimeRecord { venue, event, seat_map_version: version, .. } =
-        *ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
+        *ctx.cluster.read(GetShowtimeRecord(id)).await?.ok_or_else(no_such_showtime)?;
     let map = Arc::clone(&ctx.cache.layout_version(venue, version).await?.map);
     require_applied(ctx.apply_changes(job, id, vec![ShowtimeChange::SeatMap(venue, version, map)]).await?)?;
     ctx.cache.showtime(id).await?.record_seat_map_version(version);
@@ -60,7 +61,7 @@ pub(in crate::services) async fn current_showtimes(
 /// Plan corrections skip performances that have ended, so one that is rescheduled catches up before it sells again.
 pub(super) async fn install_current_plan(sales: &SalesService, showtime: &Showtime) -> Result<(), ServiceError> {
     let id = showtime.id();
-    let record = sales.ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
+    let record = sales.ctx.cluster.read(GetShowtimeRecord(id)).await?.ok_or_else(no_such_showtime)?;
     if sales.ctx.cached_event(record.event).await?.is_current(&record, sales.ctx.clock.now()) {
         return Ok(());
     }

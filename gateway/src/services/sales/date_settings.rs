@@ -14,10 +14,11 @@ use std::sync::Arc;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    Admission, AreaSize, Currency, ENDED_BLOCK_REASON, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON,
+    Admission, AreaSize, CountsAddresses, Currency, ENDED_BLOCK_REASON, Gate, GetAccessibleHours, GetAreaSizes,
+    GetBlocks, GetGate, GetPricingDetails, GetPricingOptions, GetPromoCodes, GetReturnTerms, GetSchedule, GetSeats,
+    GetShowtime, GetShowtimeRecord, GetSuccession, GetTerms, GetWaitlistStatus, OCCUPIED_BLOCK_REASON,
     PLAN_BLOCK_REASON, PassTerms, PricingDetails, PricingOptions, PromoCodeView, ReturnTerms, Sale, SeatId, SeatsView,
-    ShardAnswer, ShardQuery, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeView, TierChoices, TransferTerms,
-    TypeSettings, WaitlistTerms,
+    ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeView, TierChoices, TransferTerms, TypeSettings, WaitlistTerms,
 };
 
 /// How many dates are read or changed concurrently.
@@ -118,48 +119,42 @@ impl DateSettings {
     ) -> BoxFuture<'a, Result<Box<Self>, ServiceError>> {
         Box::pin(async move {
             let latest = Consistency::Linearizable;
-            let ask = |query| async move { cluster.ask_shard(id.group(), &query, latest).await.map(|it| it.0) };
-            let record = *cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
-            let (ShardAnswer::Showtime(Some(view)), ShardAnswer::Seats(Some(seats))) =
-                (ask(ShardQuery::Showtime(id)).await?, ask(ShardQuery::Seats(id)).await?)
-            else {
-                return Err(no_such_showtime());
-            };
-            let schedule = cluster.showtime_schedule(id, latest).await?;
-            let terms = cluster.showtime_terms(id, latest).await?;
-            let gate = match cluster.ask_identity(id.group(), IdentityQuery::Gate(id), latest).await? {
-                IdentityAnswer::Gate(view) => view.gate,
-                _ => return Err(ServiceError::internal("unexpected response to the query for the gate")),
-            };
+
+            let record = *cluster.read(GetShowtimeRecord(id)).await?.ok_or_else(no_such_showtime)?;
+            let view = cluster.read(GetShowtime(id)).await?.ok_or_else(no_such_showtime)?;
+            let seats = cluster.read(GetSeats(id)).await?.ok_or_else(no_such_showtime)?;
+            let schedule = cluster.ask(GetSchedule(id), latest).await?;
+            let terms = cluster.ask(GetTerms(id), latest).await?;
+            let gate = cluster.read(GetGate(id)).await?.gate;
             let mut holds = BTreeMap::<_, BTreeSet<_>>::new();
-            for it in cluster.blocks(id).await?.unwrap_or_default() {
+            for it in cluster.read(GetBlocks(id)).await?.unwrap_or_default() {
                 if ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON, ENDED_BLOCK_REASON].contains(&&*it.reason) {
                     holds.entry((it.reason, it.channel)).or_default().extend(it.seats);
                 }
             }
             let status = cluster.public_status(id, ctx.clock.now(), latest).await?;
-            let pricing = cluster.pricing_options(id).await?;
+            let pricing = cluster.read(GetPricingOptions(id)).await?;
             Ok(Box::new(Self {
                 zone: time_zones::named(schedule.and_then(|it| it.venue.time_zone).as_deref()),
                 layout: ctx.cache.layout_version(record.venue, record.seat_map_version).await?,
                 view: *view,
                 currency: record.prices.first().ok_or_else(no_such_showtime)?.currency,
                 is_cancelled: terms.as_ref().is_some_and(|it| it.cancellation.is_some()),
-                has_replaced_sales: !cluster.succession(id).await?.0.is_empty(),
+                has_replaced_sales: !cluster.read(GetSuccession(id)).await?.replaced.is_empty(),
                 transfers: terms.and_then(|it| it.transfer),
-                returns: cluster.return_terms(id).await?,
+                returns: cluster.read(GetReturnTerms(id)).await?,
                 pass_terms: status.ok_or_else(no_such_showtime)?.0.sale.pass_rules.terms,
-                offers: cluster.waitlist_status(id, latest).await?.and_then(|it| it.terms),
+                offers: cluster.ask(GetWaitlistStatus(id), latest).await?.and_then(|it| it.terms),
                 gate,
-                counts_addresses: cluster.counts_addresses(id).await?,
-                accessible_hours: cluster.accessible_hours(id).await?,
-                details: cluster.pricing_details(id).await?,
-                codes: if pricing.has_promo_codes { cluster.promo_codes(id).await? } else { Vec::new() },
+                counts_addresses: cluster.read(CountsAddresses(id)).await?,
+                accessible_hours: cluster.read(GetAccessibleHours(id)).await?,
+                details: cluster.read(GetPricingDetails(id)).await?,
+                codes: if pricing.has_promo_codes { cluster.read(GetPromoCodes(id)).await? } else { Vec::new() },
                 pricing,
                 tier_choices: cluster.tier_choices(id).await?,
                 holds,
                 seats: *seats,
-                areas: cluster.area_sizes(id).await?,
+                areas: cluster.read(GetAreaSizes(id)).await?,
                 record,
             }))
         })

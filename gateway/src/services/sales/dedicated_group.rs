@@ -9,7 +9,7 @@ use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
-use vestibule_engine::{KeepGroup, QueueState, Refusal, ShowtimeId, Timestamp, TourId};
+use vestibule_engine::{GetGroupOccupancy, KeepGroup, QueueState, Refusal, ShowtimeId, Timestamp, TourId};
 
 /// Whether a showtime has a dedicated group, or could get one.
 #[derive(Debug, Clone, Copy)]
@@ -44,7 +44,7 @@ impl SalesService {
         id: ShowtimeId,
     ) -> Result<DedicatedGroupStatus, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let company = self.ctx.cluster.group_occupancy(id).await?.ok_or_else(no_such_showtime)?;
+        let company = self.ctx.cluster.read(GetGroupOccupancy(id)).await?.ok_or_else(no_such_showtime)?;
         let until = company.kept.filter(|kept| kept.showtime == reserving_id(id)).map(|kept| kept.until);
         let is_taken = company.kept.is_some() && until.is_none();
         let may_move = id.tour().is_none();

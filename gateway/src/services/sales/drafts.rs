@@ -25,11 +25,10 @@ use crate::tokens::{Caller, Organiser};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
-    OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, ShowtimeId, ShowtimeState,
-    TicketTypeId, TierChoices, Timestamp, VenueId,
+    DirectoryCommand, DraftRecord, DropDraft, EventDetails, EventId, GetDraft, GetDrafts, GetShowtimeRecord,
+    GetSuccession, GetVenueDetails, Money, OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft,
+    Refusal, ShowtimeId, ShowtimeState, TicketTypeId, TierChoices, Timestamp, VenueId,
 };
 
 /// A stored draft with its parsed outline.
@@ -93,7 +92,7 @@ impl SalesService {
     /// A draft of the caller's organisation. Other organisations' drafts are reported as not found.
     pub(crate) async fn get_own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
         let organiser = caller.organiser()?;
-        let record = self.ctx.cluster.draft(id).await?;
+        let record = self.ctx.cluster.read(GetDraft(id)).await?;
         let record = record.filter(|record| organiser.require_owner(record.organisation).is_ok());
         parse_draft(*record.ok_or_else(no_such_showtime)?)
     }
@@ -143,7 +142,7 @@ impl SalesService {
     /// An organisation's drafts, most recently changed first.
     pub(crate) async fn list_drafts(&self, organisation: OrganisationId) -> Result<Vec<Draft>, ServiceError> {
         let drafts: Result<Vec<_>, _> =
-            self.ctx.cluster.drafts(organisation).await?.into_iter().map(parse_draft).collect();
+            self.ctx.cluster.read(GetDrafts(organisation)).await?.into_iter().map(parse_draft).collect();
         let mut drafts = drafts?;
         drafts.sort_by_key(|draft| (std::cmp::Reverse(draft.changed_at), draft.id));
         Ok(drafts)
@@ -336,11 +335,11 @@ impl SalesService {
         organiser: Organiser,
         id: ShowtimeId,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
-        let find = |id| self.ctx.cluster.showtime_record(id);
+        let find = |id| self.ctx.cluster.read(GetShowtimeRecord(id));
         let record = match find(id).await? {
             Some(record) => record,
             // A showtime with a dedicated group may have a different id from its draft.
-            None => find(self.ctx.cluster.succession(id).await?.1.ok_or_else(no_such_showtime)?)
+            None => find(self.ctx.cluster.read(GetSuccession(id)).await?.successor.ok_or_else(no_such_showtime)?)
                 .await?
                 .ok_or_else(no_such_showtime)?,
         };
@@ -422,9 +421,8 @@ impl SalesService {
 
     /// Sets the outline's time zone to the venue's, if the venue has one.
     pub(super) async fn with_venue_time_zone(&self, mut outline: Outline) -> Result<Outline, ServiceError> {
-        if let Some(query) = outline.venue.map(DirectoryQuery::VenueDetails)
-            && let DirectoryAnswer::VenueDetails(Some(venue)) =
-                self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?
+        if let Some(id) = outline.venue
+            && let Some(venue) = self.ctx.cluster.read(GetVenueDetails(id)).await?
         {
             outline.zone = venue.time_zone.or(outline.zone);
         }

@@ -4,7 +4,7 @@ use super::service::SalesService;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
-use vestibule_engine::{CountAddresses, Level, ShardCommand, ShowtimeId};
+use vestibule_engine::{CountAddresses, CountsAddresses, GetCreatedAtLevel, Level, ShardCommand, ShowtimeId};
 
 const ON_BY_DEFAULT_FROM: Level = 7;
 
@@ -27,11 +27,12 @@ impl SalesService {
 
     /// Whether the per-buyer limit also applies to the total of all orders with the same email address.
     pub(crate) async fn has_email_limit(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
-        Ok(self.ctx.cluster.counts_addresses(id).await?)
+        Ok(self.ctx.cluster.read(CountsAddresses(id)).await?)
     }
 
     /// Whether somebody chose to sell without the limit. In a sale from before level 7, it was off unless chosen.
     pub(super) async fn has_declined_email_limit(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
-        Ok(!self.has_email_limit(id).await? && self.ctx.cluster.created_at_level(id).await? >= Some(ON_BY_DEFAULT_FROM))
+        Ok(!self.has_email_limit(id).await?
+            && self.ctx.cluster.read(GetCreatedAtLevel(id)).await? >= Some(ON_BY_DEFAULT_FROM))
     }
 }

@@ -4,7 +4,10 @@ use super::service::SalesService;
 use crate::common::error::ServiceError;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
-use vestibule_engine::{DirectoryCommand, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp, TourId};
+use vestibule_engine::{
+    DirectoryCommand, GetGroupOccupancy, GetGroupPlan, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp,
+    TourId,
+};
 
 /// How long a sale update waits for the directory.
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(1);
@@ -47,7 +50,7 @@ impl SalesService {
     /// editable while the directory is unavailable. On failure, the old reservation stands.
     pub(super) async fn update_group_reservation(&self, showtime: ShowtimeId, until: Option<Timestamp>) {
         let renew = async {
-            let kept = self.ctx.cluster.group_occupancy(showtime).await.ok()??.kept?;
+            let kept = self.ctx.cluster.read(GetGroupOccupancy(showtime)).await.ok()??.kept?;
             (kept.showtime == showtime).then_some(())?;
             self.reserve_group(showtime, until).await.ok()
         };
@@ -58,7 +61,7 @@ impl SalesService {
 /// Extends a tour's reservation, if it has one, to a week after this opening. Like any update, this is best effort.
 pub(super) async fn extend_tour_reservation(sales: &SalesService, tour: TourId, opens_at: Option<Timestamp>) {
     let extend = async {
-        let kept = sales.ctx.cluster.group_reservation(tour.group()).await.ok()??;
+        let kept = *sales.ctx.cluster.read(GetGroupPlan).await.ok()?.kept.get(&tour.group())?;
         let until = reservation_end(sales.ctx.clock.now(), opens_at);
         (kept.showtime == tour.first_round() && kept.until < until).then_some(())?;
         sales.reserve_group(kept.showtime, Some(until)).await.ok()

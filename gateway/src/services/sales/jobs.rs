@@ -11,7 +11,9 @@ use crate::common::error::{ServiceError, no_such_showtime};
 use crate::services::context::jobs::{DocumentScope, Publication, Task};
 use futures::future::{BoxFuture, FutureExt};
 use std::collections::BTreeSet;
-use vestibule_engine::{Job, JobOption, OrganisationId, RequestId, ShowtimeId, ShowtimeRecord, ShowtimeState};
+use vestibule_engine::{
+    GetShowtimeRecord, Job, JobOption, OrganisationId, RequestId, ShowtimeId, ShowtimeRecord, ShowtimeState,
+};
 
 impl SalesService {
     /// Puts showtimes on sale that were scheduled together. Those that a release without jobs has left unfinished get
@@ -25,7 +27,8 @@ impl SalesService {
         self.finish_jobs_of(first.organisation, &[first.showtime]).await?;
         let mut without_job = Vec::new();
         for record in records {
-            let current = self.ctx.cluster.showtime_record(record.showtime).await?.ok_or_else(no_such_showtime)?;
+            let current =
+                self.ctx.cluster.read(GetShowtimeRecord(record.showtime)).await?.ok_or_else(no_such_showtime)?;
             match current.state {
                 ShowtimeState::Provisioning => without_job.push(record.showtime),
                 // Another gateway may have finished the job.

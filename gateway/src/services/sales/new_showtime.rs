@@ -13,11 +13,10 @@ use crate::services::context::jobs::{Publication, require_applied};
 use crate::services::pricing::PricingService;
 use crate::services::queue::QueueService;
 use std::sync::Arc;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, IdentityAnswer, IdentityQuery, ProfileOf,
-    RequestId, SaleAudience, SalePhase, ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
-    Timestamp, TourId, UserId,
+    ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, GetGate, GetScheduledHours,
+    GetShowtimeRecord, GetSuccession, GetTour, ProfileOf, RequestId, SaleAudience, SalePhase, ShardCommand,
+    ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp, TourId, UserId,
 };
 
 /// The steps for one showtime.
@@ -47,10 +46,10 @@ impl Provisioner {
         if let Some((tour, plan)) = new_tour
             && showtime.is_round()
         {
-            let listing = self.ctx.cluster.tour_listing(tour, Consistency::Linearizable).await?;
+            let listing = self.ctx.cluster.read(GetTour(tour)).await?;
             return plan.create(&self.ctx, tour, listing.ok_or_else(no_such_showtime)?.organisation).await;
         }
-        let record = self.ctx.cluster.showtime_record(showtime).await?.ok_or_else(no_such_showtime)?;
+        let record = self.ctx.cluster.read(GetShowtimeRecord(showtime)).await?.ok_or_else(no_such_showtime)?;
         if record.state == ShowtimeState::Provisioning {
             if let Some((tour, plan)) = new_tour {
                 plan.create(&self.ctx, tour, record.organisation).await?;
@@ -85,7 +84,7 @@ impl Provisioner {
     ) -> Result<(Vec<ShowtimeChange>, Vec<ShowtimeId>), ServiceError> {
         let showtime = record.showtime;
         let map = Arc::clone(&self.ctx.cache.layout_version(record.venue, record.seat_map_version).await?.map);
-        let (replaced, _) = self.ctx.cluster.succession(showtime).await?;
+        let replaced = self.ctx.cluster.read(GetSuccession(showtime)).await?.replaced;
         // This stops their counters too, before their seats are read.
         for &old in &replaced {
             require_applied(self.ctx.apply_changes(job, old, vec![ShowtimeChange::Replace]).await?)?;
@@ -122,7 +121,7 @@ impl Provisioner {
         let general_sale = publication.general_sale_at.filter(|at| *at < record.starts_at).map(general_sale);
         let changes = [
             Some(ShowtimeChange::Start(record.starts_at, record.version)),
-            self.ctx.cluster.scheduled_hours(record.showtime).await?.map(ShowtimeChange::AccessibleHours),
+            self.ctx.cluster.read(GetScheduledHours(record.showtime)).await?.map(ShowtimeChange::AccessibleHours),
             details.map(ShowtimeChange::DocumentDetails),
             tax.map(|it| ShowtimeChange::TaxTerms(Box::new(it.terms))),
             publication.limits_by_address.then_some(ShowtimeChange::LimitByAddress),
@@ -184,8 +183,7 @@ impl Provisioner {
         replaced: &[ShowtimeId],
     ) -> Result<Option<ShowtimeChange>, ServiceError> {
         for &old in replaced.iter().filter(|old| old.group() == id.group() && id.tour().is_none()) {
-            let gate = self.ctx.cluster.ask_identity(old.group(), IdentityQuery::Gate(old), Consistency::Linearizable);
-            if matches!(gate.await?, IdentityAnswer::Gate(view) if view.codes > 0) {
+            if self.ctx.cluster.read(GetGate(old)).await?.codes > 0 {
                 return Ok(Some(ShowtimeChange::ShareCodes(old)));
             }
         }

@@ -4,11 +4,11 @@ use crate::cache::Showtime;
 use crate::common::error::ServiceError;
 use std::collections::BTreeSet;
 use vestibule_cluster::ClusterCalls;
-use vestibule_engine::{OCCUPIED_BLOCK_REASON, SeatId, ShowtimeId};
+use vestibule_engine::{GetBlocks, OCCUPIED_BLOCK_REASON, SeatId, ShowtimeId};
 
 /// The seats that are blocked because their guests were inside when their tickets became void.
 pub(super) async fn occupied_seats(cluster: &ClusterCalls, id: ShowtimeId) -> Result<BTreeSet<SeatId>, ServiceError> {
-    let blocks = cluster.blocks(id).await?.unwrap_or_default();
+    let blocks = cluster.read(GetBlocks(id)).await?.unwrap_or_default();
     Ok(blocks.into_iter().filter(|block| block.reason == OCCUPIED_BLOCK_REASON).flat_map(|block| block.seats).collect())
 }
 

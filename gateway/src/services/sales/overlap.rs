@@ -7,9 +7,10 @@ use super::service::SalesService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::tokens::Caller;
-use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
-    SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp, VenueId,
+    GetOverlapping, GetSeats, GetShowtimeRecord, GetSuccession, SeatId, SeatsView, ShowtimeId, ShowtimeRecord,
+    ShowtimeState, Succession, Timestamp, VenueId,
 };
 
 /// The maximum number of showtimes in each list of a request.
@@ -33,7 +34,7 @@ impl SalesService {
         starts: &[Timestamp],
     ) -> Result<Vec<ShowtimeRecord>, ServiceError> {
         let organiser = caller.organiser()?;
-        let found = self.ctx.cluster.overlapping(venue, starts.to_vec()).await?;
+        let found = self.ctx.cluster.read(GetOverlapping { venue, starts: starts.to_vec() }).await?;
         found.first().map_or(Ok(()), |record| organiser.require_owner(record.organisation))?;
         Ok(found)
     }
@@ -60,7 +61,7 @@ impl SalesService {
             return Ok(());
         }
         // The directory skips a showtime that it cannot replace, whose sold seats would then go on sale again.
-        let overlapping = self.ctx.cluster.overlapping(venue, starts.to_vec()).await?;
+        let overlapping = self.ctx.cluster.read(GetOverlapping { venue, starts: starts.to_vec() }).await?;
         for &old in &overlaps.replaces {
             // On a retry, the current sale is the one that this request created.
             let current = current_sale(&self.ctx.cluster, old).await?;
@@ -74,7 +75,7 @@ impl SalesService {
                 && self
                     .ctx
                     .cluster
-                    .showtime_record(current)
+                    .read(GetShowtimeRecord(current))
                     .await?
                     .is_some_and(|it| it.state != ShowtimeState::Archived)
             {
@@ -89,7 +90,7 @@ impl SalesService {
     /// Builds the error for a showtime that the directory refused because of an overlap at its venue.
     pub(super) async fn venue_conflict_error(&self, venue: VenueId, starts: &[Timestamp]) -> ServiceError {
         // If the lookup fails, the error omits the conflicting showtimes.
-        let others = self.ctx.cluster.overlapping(venue, starts.to_vec()).await.unwrap_or_default();
+        let others = self.ctx.cluster.read(GetOverlapping { venue, starts: starts.to_vec() }).await.unwrap_or_default();
         ServiceError::VenueTaken(others.iter().map(|record| (record.showtime, record.starts_at)).collect())
     }
 
@@ -100,12 +101,7 @@ impl SalesService {
     ) -> Result<Vec<(ShowtimeId, Box<SeatsView>)>, ServiceError> {
         let mut all = Vec::new();
         for old in self.ctx.list_replaced_showtimes(id).await? {
-            let (answer, _) = self
-                .ctx
-                .cluster
-                .ask_shard(old.group(), &ShardQuery::Seats(old.id()), Consistency::Linearizable)
-                .await?;
-            let ShardAnswer::Seats(Some(seats)) = answer else { return Err(no_such_showtime()) };
+            let seats = self.ctx.cluster.read(GetSeats(old.id())).await?.ok_or_else(no_such_showtime)?;
             all.push((old.id(), seats));
         }
         Ok(all)
@@ -136,7 +132,7 @@ impl SalesService {
         &self,
         id: ShowtimeId,
     ) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), ServiceError> {
-        let (mut replaced, successor) = self.ctx.cluster.succession(id).await?;
+        let Succession { mut replaced, successor, .. } = self.ctx.cluster.read(GetSuccession(id)).await?;
         let former = self.ctx.cache.showtime(id).await?.info.relocated_from;
         replaced.retain(|old| Some(*old) != former);
         Ok((replaced, successor))
@@ -153,7 +149,7 @@ impl SalesService {
 
 /// The last of the sales that replaced this one in turn, or the sale itself.
 async fn current_sale(cluster: &ClusterCalls, mut id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
-    while let (_, Some(successor)) = cluster.succession(id).await? {
+    while let Some(successor) = cluster.read(GetSuccession(id)).await?.successor {
         id = successor;
     }
     Ok(id)

@@ -2,7 +2,9 @@
 
 use crate::common::error::ServiceError;
 use crate::services::context::Context;
-use vestibule_engine::{AmendSale, Refusal, RequestId, SaleAmendment, ShardCommand, ShowtimeId};
+use vestibule_engine::{
+    AmendSale, InGroup, Refusal, RemembersRequest, RequestId, SaleAmendment, ShardCommand, ShowtimeId,
+};
 
 /// The width of the digest in a version.
 pub(super) const DIGEST_BITS: u32 = u32::BITS;
@@ -32,7 +34,7 @@ impl Precondition {
         request: RequestId,
         change: SaleAmendment,
     ) -> Result<ShardCommand, ServiceError> {
-        if !self.is_met() && !ctx.cluster.remembers(showtime.group(), request).await? {
+        if !self.is_met() && !ctx.cluster.read(InGroup(showtime.group(), RemembersRequest(request))).await? {
             return Err(ServiceError::ShowtimeChanged);
         }
         Ok(ShardCommand::AmendSale(AmendSale { showtime, expected_digest: Some(self.expected as u32), change }))

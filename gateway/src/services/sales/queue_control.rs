@@ -11,11 +11,10 @@ use crate::common::validation::check_lines;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_api::time::time_text;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AmendSale, AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon,
-    Report, ResumeQueue, Sale, SaleAmendment, SalePatch, SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, Timestamp, UpdateSale,
+    AmendSale, AwaitOpening, CloseQueue, GetReport, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState,
+    RecordBeacon, Report, ResumeQueue, Sale, SaleAmendment, SalePatch, SetQueueMessage, ShardCommand, ShowtimeId,
+    Timestamp, UpdateSale,
 };
 
 /// An organiser's action on a queue.
@@ -150,12 +149,7 @@ impl SalesService {
         id: ShowtimeId,
     ) -> Result<Box<Report>, ServiceError> {
         self.ctx.get_own_queue(caller, id).await?;
-        let (answer, _) =
-            self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Report(id), Consistency::Linearizable).await?;
-        match answer {
-            ShardAnswer::Report(Some(report)) => Ok(report),
-            _ => Err(no_such_showtime()),
-        }
+        self.ctx.cluster.read(GetReport(id)).await?.ok_or_else(no_such_showtime)
     }
 }
 

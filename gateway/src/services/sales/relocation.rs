@@ -25,9 +25,10 @@ use std::time::Duration;
 use vestibule_api::Code;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    AwaitOpening, CloseUnused, DirectoryCommand, Gate, Job, JobOption, OpenQueue, OrganisationId, Planned, PutSetting,
-    QueueState, Refusal, RequestId, ScheduleShowtime, Setting, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    ShowtimeState, ShowtimeView, UserId,
+    AwaitOpening, CloseUnused, DirectoryCommand, Gate, GetOverlapping, GetSettings, GetShowtime, GetShowtimeRecord,
+    GetSuccession, InGroup, Job, JobOption, OpenQueue, OrganisationId, Planned, PutSetting, QueueState, Refusal,
+    RemembersRequest, RequestId, ScheduleShowtime, Setting, ShardCommand, ShowtimeId, ShowtimeState, ShowtimeView,
+    UserId,
 };
 
 /// The prefix of the settings in which releases without jobs stored intents.
@@ -142,7 +143,7 @@ impl<'a> Relocation<'a> {
             return Ok(Err(error));
         }
         let successor = self.find_successor().await?.ok_or_else(no_such_showtime)?;
-        let record = ctx.cluster.showtime_record(successor).await?.ok_or_else(no_such_showtime)?;
+        let record = ctx.cluster.read(GetShowtimeRecord(successor)).await?.ok_or_else(no_such_showtime)?;
         if relocated_from(&record) != Some(old.id()) {
             return Ok(Err(ServiceError::Replaced { successor }));
         }
@@ -232,7 +233,7 @@ impl<'a> Relocation<'a> {
             sale.prequeue_at = None;
             sale.opens_at = Some(view.updated_at);
         }
-        let others = sales.ctx.cluster.overlapping(venue, vec![starts_at]).await?;
+        let others = sales.ctx.cluster.read(GetOverlapping { venue, starts: vec![starts_at] }).await?;
         let named = OverlapResolution {
             alongside: others.iter().map(|record| record.showtime).filter(|other| *other != old.id()).collect(),
             replaces: vec![old.id()],
@@ -262,7 +263,7 @@ impl<'a> Relocation<'a> {
     }
 
     async fn find_successor(&self) -> Result<Option<ShowtimeId>, ServiceError> {
-        Ok(self.sales.ctx.cluster.succession(self.intent.showtime).await?.1)
+        Ok(self.sales.ctx.cluster.read(GetSuccession(self.intent.showtime)).await?.successor)
     }
 
     /// Sends the command of the step `name` to the sale's former group.
@@ -273,7 +274,8 @@ impl<'a> Relocation<'a> {
     }
 
     async fn has_sent(&self, name: &str) -> Result<bool, ServiceError> {
-        Ok(self.sales.ctx.cluster.remembers(self.intent.showtime.group(), step(self.intent.request, name)).await?)
+        let query = RemembersRequest(step(self.intent.request, name));
+        Ok(self.sales.ctx.cluster.read(InGroup(self.intent.showtime.group(), query)).await?)
     }
 }
 
@@ -288,9 +290,7 @@ impl SalesService {
         // The change itself reports an unknown showtime or an unavailable group.
         let Ok((_, showtime)) = self.ctx.get_own_showtime(caller, id).await else { return Ok(id) };
         // This read bypasses the status cache, which would otherwise serve the state from before the change.
-        let query = ShardQuery::Showtime(id);
-        let answer = self.ctx.cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await;
-        let Ok((ShardAnswer::Showtime(Some(view)), _)) = answer else { return Ok(id) };
+        let Ok(Some(view)) = self.ctx.cluster.read(GetShowtime(id)).await else { return Ok(id) };
         // Every relocation leaves such a sale behind. Other sales stay editable while the directory is unavailable.
         if view.state != QueueState::Closed || !is_unused(&view) {
             let _ = tokio::time::timeout(EARLIER_JOBS_TIMEOUT, self.finish_jobs_of(showtime.info.organisation, &[id]))
@@ -298,7 +298,7 @@ impl SalesService {
             return Ok(id);
         }
         let organisation = showtime.info.organisation;
-        self.adopt_stored_relocations(organisation, &self.ctx.cluster.settings(organisation).await?).await?;
+        self.adopt_stored_relocations(organisation, &self.ctx.cluster.read(GetSettings(organisation)).await?).await?;
         self.finish_jobs_of(organisation, &[id]).await?;
         self.ctx.forwards.resolve_now(id).await
     }
@@ -308,7 +308,7 @@ impl SalesService {
         &self,
         organisation: OrganisationId,
     ) -> Result<(), ServiceError> {
-        let settings = self.ctx.cluster.settings(organisation).await?;
+        let settings = self.ctx.cluster.read(GetSettings(organisation)).await?;
         // After a failure, a later round tries again.
         let _ = self.pricing.finish_pending_types(organisation, &settings).await;
         self.adopt_stored_relocations(organisation, &settings).await

@@ -22,8 +22,8 @@ use std::sync::Arc;
 use vestibule_api::time::time_text;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ChangeProfile, DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId,
-    ProfileOf, Refusal, ShowtimeChange, ShowtimeId, Timestamp,
+    ChangeProfile, DirectoryCommand, FirstCommand, GetOverlapping, GetShowtimeRecord, GetTeam, GetTerms, JobOption,
+    Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId, ProfileOf, Refusal, ShowtimeChange, ShowtimeId, Timestamp,
 };
 
 /// Guests wait inside for a show that starts within this time.
@@ -94,7 +94,8 @@ impl SalesService {
         }
 
         // The directory does not track cancellations.
-        let others = self.ctx.cluster.overlapping(showtime.info.venue, vec![starts_at]).await?;
+        let others =
+            self.ctx.cluster.read(GetOverlapping { venue: showtime.info.venue, starts: vec![starts_at] }).await?;
         let others: Vec<_> = others.iter().map(|other| other.showtime).filter(|other| *other != id).collect();
         let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
         self.ctx.freeze_documents(organisation, DocumentScope::Event(showtime.info.event)).await?;
@@ -149,7 +150,7 @@ impl SalesService {
 
     async fn are_all_cancelled(&self, ids: Vec<ShowtimeId>) -> Result<bool, ServiceError> {
         for id in ids {
-            let terms = self.ctx.cluster.showtime_terms(id, Consistency::Linearizable).await?;
+            let terms = self.ctx.cluster.read(GetTerms(id)).await?;
             if terms.is_none_or(|terms| terms.cancellation.is_none()) {
                 return Ok(false);
             }
@@ -197,7 +198,7 @@ impl Deadlines {
         ids: &[ShowtimeId],
         (before, after): (Timestamp, Timestamp),
     ) -> Result<Vec<JobOption>, ServiceError> {
-        let keys = self.ctx.cluster.team(organisation).await?.keys;
+        let keys = self.ctx.cluster.read(GetTeam(organisation)).await?.keys;
         let wanted = scanner_key_expiry(after, self.ctx.clock.now());
         let own = keys.into_iter().filter(|(_, key)| key.is_scanner() && ids.iter().any(|id| key.showtimes == [*id]));
         let moved =
@@ -215,7 +216,7 @@ impl Deadlines {
         let showtime = self.ctx.cache.showtime(id).await?;
         self.ctx.event_cache.evict(showtime.info.event);
         showtime.read_schedule(Consistency::Linearizable).await?;
-        let record = self.ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
+        let record = self.ctx.cluster.read(GetShowtimeRecord(id)).await?.ok_or_else(no_such_showtime)?;
         if let Some(tax) = self.ctx.organisation_tax_terms(record.organisation).await? {
             deadlines.push(ShowtimeChange::DocumentDetails(self.ctx.document_details(&record, Some(&tax)).await?));
         }

@@ -14,7 +14,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    JobOption, Money, RefundProgress, SaleAmendment, SetPrices, ShardCommand, ShowtimeChange, ShowtimeId, UserId,
+    GetRepayment, JobOption, Money, RefundProgress, SaleAmendment, SetPrices, ShardCommand, ShowtimeChange, ShowtimeId,
+    UserId,
 };
 
 const REASON_LEN_MAX: usize = 200;
@@ -85,9 +86,9 @@ impl SalesService {
         id: ShowtimeId,
     ) -> Result<Box<RefundProgress>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        let mut all = self.ctx.cluster.repayment(id).await?.ok_or_else(no_such_showtime)?;
+        let mut all = self.ctx.cluster.read(GetRepayment(id)).await?.ok_or_else(no_such_showtime)?;
         for old in self.ctx.list_replaced_showtimes(id).await? {
-            let part = self.ctx.cluster.repayment(old.id()).await?.ok_or_else(no_such_showtime)?;
+            let part = self.ctx.cluster.read(GetRepayment(old.id())).await?.ok_or_else(no_such_showtime)?;
             all.waiting += part.waiting;
             all.under_way += part.under_way;
             all.failed += part.failed;

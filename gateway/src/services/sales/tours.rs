@@ -17,8 +17,8 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    ChangeTour, CreateTour, EventId, FirstCommand, Outcome, RoundStatus, Sale, SalePatch, ShardCommand, ShowtimeId,
-    Timestamp, TourChange, TourId, TourLimit,
+    ChangeTour, CreateTour, EventId, FirstCommand, GetTours, Outcome, RoundStatus, Sale, SalePatch, ShardCommand,
+    ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
 };
 
 /// Creates and changes tours.
@@ -84,7 +84,7 @@ impl TourService {
         let entry = self.ctx.find_event(event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         caller.organiser()?.require_owner(entry.organisation)?;
         let mut tours = Vec::new();
-        for tour in self.ctx.cluster.tours_of_event(event).await? {
+        for tour in self.ctx.cluster.read(GetTours(event)).await? {
             match self.get_tour(tour).await {
                 Err(error) if error.is_not_found() => {}
                 status => tours.push(status?),

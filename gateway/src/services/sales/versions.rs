@@ -12,7 +12,7 @@ use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{ShowtimeId, ShowtimeSchedule, ShowtimeTerms, sale_digest};
+use vestibule_engine::{GetAccessibleHours, ShowtimeId, ShowtimeSchedule, ShowtimeTerms, sale_digest};
 
 /// The parts of a published showtime that can change.
 pub(crate) struct SaleSnapshot {
@@ -45,7 +45,7 @@ impl SaleSnapshot {
         let settings = &snapshot.settings;
         // Without accessible seats, the settings hide the stored hours.
         let hours = match snapshot.showtime.layout.accessible.is_empty() {
-            true => sales.ctx.cluster.accessible_hours(id).await?,
+            true => sales.ctx.cluster.read(GetAccessibleHours(id)).await?,
             false => settings.accessible_opens_hours,
         };
         let digest = sale_digest(&settings.sale, &snapshot.terms.prices, hours, settings.limit_by_address);

@@ -10,15 +10,16 @@ use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AccountChange, AccountDetails, AddressKey, AddressStep, Denial, Fingerprint, GroupId, IdentityAnswer,
-    IdentityCommand, IdentityQuery, Outcome, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
+    Account, AccountChange, AccountDetails, AddressKey, AddressStep, Denial, Fingerprint, GetAccountDetails, GroupId,
+    IdentityCommand, InGroup, Outcome, Refusal, RequestId, StaffCommand, Timestamp, TypedQuery, UserId, codec,
+    fingerprint,
 };
 
 const GROUP_CONCURRENCY: usize = 16;
 
 /// The responses to a query that was sent to all shards.
-pub(in crate::services) struct ShardResponses {
-    pub(in crate::services) answers: Vec<(GroupId, IdentityAnswer)>,
+pub(in crate::services) struct ShardResponses<T> {
+    pub(in crate::services) answers: Vec<(GroupId, T)>,
     /// Whether every shard responded.
     pub(in crate::services) is_complete: bool,
 }
@@ -109,15 +110,7 @@ impl SessionService {
     /// The credential ids and former addresses of an existing account.
     pub(in crate::services) async fn read_account_details(&self, user: UserId) -> Result<AccountDetails, ServiceError> {
         let home = user.home().ok_or(Refusal::NoSuchUser)?;
-        match self
-            .ctx
-            .cluster
-            .ask_identity(home, IdentityQuery::AccountDetails(user), Consistency::Linearizable)
-            .await?
-        {
-            IdentityAnswer::AccountDetails(details) => Ok(details),
-            _ => Err(ServiceError::internal("unexpected response to the query for an account's details")),
-        }
+        Ok(self.ctx.cluster.read(InGroup(home, GetAccountDetails(user))).await?)
     }
 
     /// The group that stores an address. The first call in a cluster permanently fixes the number of account groups.
@@ -184,13 +177,14 @@ impl SessionService {
     }
 
     /// Queries all shards, skipping those that fail.
-    pub(in crate::services) async fn query_identity_shards(
+    pub(in crate::services) async fn query_identity_shards<Q: TypedQuery + Clone + Sync>(
         &self,
-        query: &IdentityQuery,
+        query: Q,
         consistency: Consistency,
-    ) -> Result<ShardResponses, ServiceError> {
+    ) -> Result<ShardResponses<Q::Answer>, ServiceError> {
+        let query = &query;
         let request = |group| async move {
-            Some((group, self.ctx.cluster.ask_identity(group, query.clone(), consistency).await.ok()?))
+            Some((group, self.ctx.cluster.ask(InGroup(group, query.clone()), consistency).await.ok()?))
         };
         let answers: Vec<_> =
             stream::iter(self.ctx.all_groups().await?).map(request).buffer_unordered(GROUP_CONCURRENCY).collect().await;

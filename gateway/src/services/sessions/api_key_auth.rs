@@ -12,7 +12,8 @@ use std::time::Duration;
 use vestibule_api::rights::Scopes;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, Timestamp, UserId, fingerprint,
+    Actor, ApiKey, GetRestoreStatus, GetTeam, Millis, OrganisationId, Role, StaffCommand, TeamChange, Timestamp,
+    UserId, fingerprint,
 };
 
 /// The minimum interval between updates of a key's last-used time.
@@ -144,8 +145,8 @@ impl SessionService {
         match team.keys.get(&id) {
             Some(key) if is_current(key) => Ok(key.clone()),
             // The subset leaves suspended keys out, but the whole team has them.
-            None if self.ctx.cluster.restore_status(Consistency::AppliedMin(0)).await?.is_some()
-                && self.ctx.cluster.team(organisation).await?.keys.get(&id).is_some_and(is_current) =>
+            None if self.ctx.cluster.ask(GetRestoreStatus, Consistency::AppliedMin(0)).await?.is_some()
+                && self.ctx.cluster.read(GetTeam(organisation)).await?.keys.get(&id).is_some_and(is_current) =>
             {
                 Err(ServiceError::KeySuspended)
             }

@@ -11,8 +11,8 @@ use std::sync::Arc;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AddressKey, AuthLevel, Credentials, Denial, GroupId, IdentityAnswer, IdentityQuery, Millis,
-    OrganisationId, ResourceId, Role, ShowtimeId, StaffAnswer, StaffQuery, Team, UserId,
+    Account, AddressKey, AuthLevel, Credentials, Denial, GetActingUser, GetTeamExcerpt, GroupId, InGroup, Millis,
+    OrganisationId, ResourceId, Role, ShowtimeId, Team, UserId,
 };
 
 /// Lets secret scanners recognise leaked API keys.
@@ -136,12 +136,8 @@ impl SessionService {
         let TeamSubsetKey { organisation, user, key } = subset;
         let consistency =
             if user.is_some() || key.is_some() { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
-        let read = async {
-            match self.ctx.cluster.ask_staff(StaffQuery::Excerpt(organisation, user, key), consistency).await? {
-                StaffAnswer::Team(team) => Ok(Arc::from(team)),
-                _ => Err(ServiceError::internal("unexpected response to the team query")),
-            }
-        };
+        let read =
+            async { Ok(Arc::from(self.ctx.cluster.ask(GetTeamExcerpt(organisation, user, key), consistency).await?)) };
         let has_them = |team: &Arc<Team>| team.members.len() + team.keys.len() > 0 || (user, key) == (None, None);
         self.teams.get(subset, |team| !bypass_cache && has_them(team), read).await
     }
@@ -178,10 +174,8 @@ impl SessionService {
         let is_recent = live
             .is_none_or(|live| self.ctx.clock.now() < live.began_at.max(live.authenticated_at) + REPLICA_LAG_WINDOW);
         let consistency = if is_recent { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
-        match self.ctx.cluster.ask_identity(group, IdentityQuery::Acting(user, thing), consistency).await? {
-            IdentityAnswer::Acting(user) => Ok(Caller { user, ..caller }),
-            _ => Ok(caller),
-        }
+        let user = self.ctx.cluster.ask(InGroup(group, GetActingUser(user, thing)), consistency).await?;
+        Ok(Caller { user, ..caller })
     }
 
     /// Rejects an API key that is restricted to other showtimes. A key may name a showtime by a former id.

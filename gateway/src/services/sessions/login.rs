@@ -16,8 +16,8 @@ use vestibule_auth::{password, totp};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Account, AccountChange, AccountPreferences, AddressKey, AddressStep, AuthLevel, Denial, Factor, Fingerprint,
-    IdentityAnswer, IdentityCommand, IdentityQuery, LanguageCode, NewSession, Origin, PasswordHash, Proof, Purpose,
-    Refusal, Registration, Role, UserId, fingerprint,
+    GetTraces, IdentityCommand, LanguageCode, NewSession, Origin, PasswordHash, Proof, Purpose, Refusal, Registration,
+    Role, UserId, fingerprint,
 };
 use vestibule_notifications::links::{LETTERS, digit};
 use vestibule_web::Language;
@@ -270,11 +270,9 @@ impl SessionService {
     pub(in crate::services) async fn merge_guests(&self, heir: UserId, account: &Account) {
         let one = async |former: UserId| {
             let ShardResponses { answers, mut is_complete } =
-                self.query_identity_shards(&IdentityQuery::Traces(former), Consistency::Linearizable).await?;
-            for (group, answer) in answers {
-                if let IdentityAnswer::Traces(showtimes) = answer
-                    && !showtimes.is_empty()
-                {
+                self.query_identity_shards(GetTraces(former), Consistency::Linearizable).await?;
+            for (group, showtimes) in answers {
+                if !showtimes.is_empty() {
                     let adopted =
                         self.send_identity_command(group, IdentityCommand::Adopt { former, heir, showtimes }).await;
                     is_complete &= !adopted.is_err_and(|error| !matches!(error, ServiceError::Refused { .. }));

@@ -10,8 +10,8 @@ use std::time::Duration;
 use vestibule_api::hex::hex;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Fingerprint, Millis, OrganisationId,
-    Outcome, PutSignIn, RequestId, Role, StaffAnswer, StaffQuery, TakeSignIn, UserId,
+    CreateOrganisation, DirectoryCommand, Fingerprint, GetOperatorSession, GetOrganisations, Millis, OrganisationId,
+    Outcome, PutSignIn, RequestId, Role, TakeSignIn, UserId,
 };
 
 /// The hash under which the directory stores the secret of a link.
@@ -33,8 +33,7 @@ const STORED_TTL_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60 - 60);
 
 impl SessionService {
     pub(crate) async fn find_organisation(&self, name: &str) -> Result<Option<OrganisationId>, ServiceError> {
-        let answer = self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await?;
-        let DirectoryAnswer::Organisations(organisations) = answer else { return Ok(None) };
+        let organisations = self.ctx.cluster.read(GetOrganisations).await?;
         Ok(organisations.iter().find(|organisation| organisation.name == name).map(|found| found.organisation))
     }
 
@@ -102,9 +101,7 @@ impl SessionService {
     /// because that is when operators need the console most.
     pub(super) async fn require_operator_session(&self, secret: RawSecret) -> Result<(), ServiceError> {
         let request = async |consistency| {
-            let answer =
-                self.ctx.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
-            Ok::<_, ServiceError>(if let StaffAnswer::OperatorSession(ends_at) = answer { ends_at } else { None })
+            Ok::<_, ServiceError>(self.ctx.cluster.ask(GetOperatorSession(session_hash(secret)), consistency).await?)
         };
         let known = self.operator_sessions.get_stale(&secret).flatten();
         let read = self.operator_sessions.get(

@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use vestibule_engine::{
     ERASED_ADDRESS, Millis, NoteMailBounce, OrderId, PaymentId, RequestId, SetLimits, SetReturnUrl, ShardCommand,
+    order_part,
 };
 
 const ANN: &str = "ann@example.org";
@@ -341,7 +342,7 @@ async fn reason_that_is_entered_after_an_erasure_is_not_stored() {
     assert_eq!(erase(&fixture, &staff, ANN).await, (1, true));
     fixture.book(&order, "refunds", json!({"reason": plant("refund")})).await.expect(StatusCode::ACCEPTED);
     fixture.until_transactions(&order, "payment done 5000, refund done 5000").await;
-    let notes = world.calls().order_notes(order.id.parse().unwrap()).await.unwrap();
+    let notes = world.calls().order(order.id.parse().unwrap(), order_part::Notes).await.unwrap().unwrap();
     assert_eq!((notes.len(), planted_in(format!("{notes:?}").as_bytes())), (1, BTreeSet::new()));
 }
 

@@ -6,6 +6,7 @@ use crate::support::shop::{MINUTE, ORGANISATION, Order, lines, text};
 use crate::support::{TestResponse, eur};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
+use vestibule_engine::GetDocumentContents;
 
 pub(super) async fn hold(it: &RelayFixture, seats: &[&str]) -> Value {
     it.staff("POST", &format!("/showtimes/{}/counter-holds", it.showtime), json!({"seats": seats}))
@@ -129,7 +130,7 @@ async fn reissued_invoice_states_the_original_payment_date() {
     for name in ["Acme", "Acme Ltd", "Acme plc"] {
         let body = json!({"name": name, "address": "Cork"});
         it.staff("POST", &format!("/orders/{}/billing-address", order.id), body).await.expect(StatusCode::OK);
-        let documents = it.world.calls().document_contents(order.id.parse().unwrap()).await.unwrap();
+        let documents = it.world.calls().read(GetDocumentContents(order.id.parse().unwrap())).await.unwrap();
         assert_eq!(documents[0].invoice, None, "the receipt stays as it was issued");
         dates.push(documents[dates.len() * 2 + 2].paid_at);
         it.world.jump(MINUTE);
@@ -203,7 +204,7 @@ async fn issued_document_survives_every_change_of_its_sources() {
         assert!(pdf(&it, &order).await == issued, "{path} changed the document");
     }
     let next = it.sold("A-2").await.id.parse().unwrap();
-    let new = it.world.calls().document_contents(next).await.unwrap().remove(0).details.unwrap();
+    let new = it.world.calls().read(GetDocumentContents(next)).await.unwrap().remove(0).details.unwrap();
     assert_eq!(
         [new.title, new.venue, new.issue_zone.unwrap(), new.exemption_note],
         ["Another title", "Another hall", "Pacific/Kiritimati", "Exempt"]

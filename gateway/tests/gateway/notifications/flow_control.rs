@@ -12,10 +12,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::task::JoinHandle;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::CallError;
 use vestibule_engine::{
-    DeadLetterAction, Event, EventRecord, GroupId, Lane, Lanes, OutboxMessage, OutboxMessageId, ResolveDeadLetters,
-    SetLimits, ShardCommand, ShowtimeId, SinkView,
+    DeadLetterAction, Event, EventRecord, GetSinks, GroupId, InGroup, Lane, Lanes, OutboxMessage, OutboxMessageId,
+    ResolveDeadLetters, SetLimits, ShardCommand, ShowtimeId, SinkView,
 };
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Failure, Relay, Sent};
 
@@ -74,7 +74,7 @@ async fn failing_order_delays_only_its_own_events_if_ordered_per_order() {
     // The endpoint accepts other orders while the retries run out, so it stays enabled.
     let group = fixture.showtime.parse::<ShowtimeId>().unwrap().group();
     let view = async || {
-        fixture.world.calls().sinks(group, Some("webhooks"), Consistency::Linearizable).await.unwrap().sinks.remove(0)
+        fixture.world.calls().read(InGroup(group, GetSinks(Some("webhooks".to_owned())))).await.unwrap().sinks.remove(0)
     };
     for seat in ["A-3", "B-1", "B-2", "B-3"] {
         fixture.sold(seat).await;
@@ -185,7 +185,7 @@ impl Deliverer for Scripted {
 /// Causes one event, which fails with `failure`, and returns its sequence.
 async fn emit(fixture: &RelayFixture, deliverer: &Scripted, failure: Option<Failure>) -> u64 {
     let cluster = fixture.world.calls();
-    let sequence = cluster.sinks(GROUP, None, Consistency::Linearizable).await.unwrap().sequence + 1;
+    let sequence = cluster.read(InGroup(GROUP, GetSinks(None))).await.unwrap().sequence + 1;
     deliverer.failures.lock().extend(failure.map(|failure| (sequence, failure)));
     let limits = SetLimits { events_max: Some(100_000 + sequence), ..SetLimits::default() };
     cluster.shard_idempotent(GROUP, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
@@ -193,7 +193,7 @@ async fn emit(fixture: &RelayFixture, deliverer: &Scripted, failure: Option<Fail
 }
 
 async fn sink(fixture: &RelayFixture) -> SinkView {
-    fixture.world.calls().sinks(GROUP, Some(SINK), Consistency::Linearizable).await.unwrap().sinks.remove(0)
+    fixture.world.calls().read(InGroup(GROUP, GetSinks(Some(SINK.to_owned())))).await.unwrap().sinks.remove(0)
 }
 
 #[tokio::test(start_paused = true)]

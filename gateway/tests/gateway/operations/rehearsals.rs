@@ -4,8 +4,8 @@ use crate::support::World;
 use http::StatusCode;
 use serde_json::json;
 use std::time::Duration;
-use vestibule_cluster::{Cluster, Consistency};
-use vestibule_engine::{Envelope, Millis, PutRehearsal, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId};
+use vestibule_cluster::Cluster;
+use vestibule_engine::{Envelope, GetSeatMap, GetShowtime, Millis, PutRehearsal, Shard, ShardCommand, ShowtimeId};
 
 const HEADER: &str = "vestibule-rehearsal";
 const GENERATOR: &str = "203.0.113.9";
@@ -16,11 +16,8 @@ async fn rehearsal(world: &World) -> (String, ShowtimeId, String) {
     let real = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let original: ShowtimeId = real.parse().unwrap();
     let cluster: &dyn Cluster = &*world.cluster;
-    let read = async |query| {
-        cluster.query::<Shard>(original.group(), &query, Consistency::Linearizable, TIMEOUT).await.unwrap().0
-    };
-    let ShardAnswer::Showtime(Some(view)) = read(ShardQuery::Showtime(original)).await else { panic!("no sale") };
-    let ShardAnswer::SeatMap(Some(seat_map)) = read(ShardQuery::SeatMap(original)).await else { panic!("no map") };
+    let view = world.calls().read(GetShowtime(original)).await.unwrap().unwrap();
+    let seat_map = world.calls().read(GetSeatMap(original)).await.unwrap().unwrap();
     let showtime = ShowtimeId::rehearsal(original.group(), 7);
     let purge_after = Millis::from_secs(3_600);
     let prices = view.availability.iter().map(|category| category.price).collect();

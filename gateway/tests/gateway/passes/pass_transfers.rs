@@ -7,6 +7,7 @@ use crate::support::shop::{HOUR, ORGANISATION, Order, SECOND, lines, text};
 use crate::support::{TestResponse, World};
 use http::StatusCode;
 use serde_json::{Value, json};
+use vestibule_engine::{GetPassKeys, order_part};
 use vestibule_notifications::Email;
 
 const BOB: &str = "bob@example.org";
@@ -54,8 +55,8 @@ async fn standing_passes_keep_their_ids_and_codes_after_refunds() {
     assert_eq!(lines(&after, &["/lineState", "/price/amount"]), ["valid 2500", "valid 2500", "void 2500"]);
 
     // A gateway derives the same passes while the nodes do not know order lines.
-    let bought = fixture.world.calls().bought(order.id.parse().unwrap()).await.unwrap().unwrap();
-    let keys = fixture.world.calls().pass_keys(vestibule_cluster::Consistency::Linearizable).await.unwrap();
+    let bought = fixture.world.calls().order(order.id.parse().unwrap(), order_part::Bought).await.unwrap().unwrap();
+    let keys = fixture.world.calls().read(GetPassKeys).await.unwrap();
     let derived = vestibule_notifications::passes::PassKeys::new(&keys).unwrap().of_order(&bought).unwrap();
     let derived: Value = derived.iter().map(|pass| json!({"passId": pass.id, "code": pass.code})).collect();
     assert_eq!(lines(&derived, &["/passId", "/code"]), lines(&after, &["/passId", "/code"]));

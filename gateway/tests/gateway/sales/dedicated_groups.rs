@@ -10,10 +10,9 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ActivateShowtime, DirectoryAnswer, DirectoryCommand, DirectoryQuery, FinishJob, GroupId, OrganisationId,
-    PutSetting, RequestId, Secret,
+    ActivateShowtime, DirectoryCommand, FinishJob, GetJobsFrom, GetProvisioning, GetSettings, GetShowtimeRecord,
+    GroupId, OrganisationId, PutSetting, RequestId, Secret,
 };
 
 /// Returns the body with its start on the evening of that day in December.
@@ -281,14 +280,14 @@ impl CrowdedSale {
     }
 
     async fn organisation(&self) -> OrganisationId {
-        self.world.calls().showtime_record(self.old.parse().unwrap()).await.unwrap().unwrap().organisation
+        self.world.calls().read(GetShowtimeRecord(self.old.parse().unwrap())).await.unwrap().unwrap().organisation
     }
 
     /// Stores the intent of an interrupted move as releases before 0.5.0 did, which had no jobs.
     async fn move_intent_to_settings(&self) {
         let cluster = self.world.calls();
         let organisation = self.organisation().await;
-        for job in cluster.jobs_from(organisation, Consistency::Linearizable).await.unwrap() {
+        for job in cluster.read(GetJobsFrom(organisation)).await.unwrap() {
             let mut commands = vec![DirectoryCommand::FinishJob(FinishJob { organisation, job: job.number })];
             if let Some(intent) = job.payload.strip_prefix(r#"{"Relocate":"#).and_then(|it| it.strip_suffix('}')) {
                 let name = format!("move_{}", self.old);
@@ -309,8 +308,8 @@ impl CrowdedSale {
 
     async fn has_intent(&self) -> bool {
         let organisation = self.organisation().await;
-        self.world.calls().settings(organisation).await.unwrap().keys().any(|name| name.starts_with("move_"))
-            || !self.world.calls().jobs_from(organisation, Consistency::Linearizable).await.unwrap().is_empty()
+        self.world.calls().read(GetSettings(organisation)).await.unwrap().keys().any(|name| name.starts_with("move_"))
+            || !self.world.calls().read(GetJobsFrom(organisation)).await.unwrap().is_empty()
     }
 }
 
@@ -435,8 +434,7 @@ async fn settings_are_copied_after_the_controller_has_activated_the_successor() 
     assert!(sale.interrupt_move(7, InjectedFault::NoLeader).await);
     sale.move_intent_to_settings().await;
     let cluster = sale.world.calls();
-    let answer = cluster.ask_directory(&DirectoryQuery::Provisioning, Consistency::Linearizable).await.unwrap();
-    let DirectoryAnswer::Showtimes(unfinished) = answer else { panic!("{answer:?}") };
+    let unfinished = cluster.read(GetProvisioning).await.unwrap();
     let showtime = unfinished[0].showtime;
     let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
     cluster.directory(RequestId(u128::MAX - 1), activate).await.unwrap().outcome().unwrap();

@@ -7,8 +7,7 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
-use vestibule_cluster::{Cluster, Consistency};
-use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId, VenueId};
+use vestibule_engine::{GetVenueDetails, VenueId};
 
 #[tokio::test(start_paused = true)]
 async fn organiser_creates_sale_from_seating_plan() {
@@ -297,14 +296,7 @@ async fn a_venue_has_the_time_zone_that_it_is_given() {
 
 /// The time zone of a venue, if it has one; `None` if there is no such venue.
 async fn time_zone(world: &World, venue: u64) -> Option<Option<String>> {
-    let query = DirectoryQuery::VenueDetails(VenueId(venue));
-    let cluster: &dyn Cluster = &*world.cluster;
-    let timeout = Duration::from_secs(1);
-    let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout);
-    match answer.await.unwrap().0 {
-        DirectoryAnswer::VenueDetails(details) => details.map(|details| details.time_zone),
-        other => panic!("{other:?}"),
-    }
+    world.calls().read(GetVenueDetails(VenueId(venue))).await.unwrap().map(|it| it.time_zone)
 }
 
 #[tokio::test(start_paused = true)]

@@ -37,11 +37,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tower::ServiceExt;
+use vestibule_cluster::Cluster;
 use vestibule_cluster::seams::{Clock, IdSource};
-use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    Envelope, KeyAlgorithm, LEVEL_MAX, Level, OrderId, PaymentId, PaymentOutcome, RecordPayment, RequestId, SeatId,
-    Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine, Timestamp, TokenKey,
+    Envelope, GetSeatMap, GetSeats, KeyAlgorithm, LEVEL_MAX, Level, OrderId, PaymentId, PaymentOutcome, RecordPayment,
+    RequestId, SeatId, Shard, ShardCommand, ShowtimeId, StateMachine, Timestamp, TokenKey, order_part,
 };
 use vestibule_gateway::{Gateway, GatewayConfig, HeavyWork, PaymentProvider};
 
@@ -239,9 +239,7 @@ impl World {
         let order: OrderId = order.parse().unwrap();
         let cluster: &dyn Cluster = &*self.cluster;
         let timeout = Duration::from_secs(1);
-        let query = ShardQuery::Order(order);
-        let answer = cluster.query::<Shard>(order.group(), &query, Consistency::Linearizable, timeout).await.unwrap().0;
-        let ShardAnswer::Order(Some(view)) = answer else { panic!("no order {order}") };
+        let view = self.calls().order(order, order_part::View).await.unwrap().expect("the order exists");
         let payment = PaymentId(payment);
         let outcome = PaymentOutcome::Succeeded;
         let command = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount: view.total });
@@ -254,8 +252,8 @@ impl World {
         let showtime: ShowtimeId = showtime.parse().unwrap();
         let machines = self.cluster.machines.lock();
         let shard = &machines.shards[&showtime.group()];
-        let ShardAnswer::Seats(Some(seats)) = shard.query(&ShardQuery::Seats(showtime)) else { panic!("no seats") };
-        let ShardAnswer::SeatMap(Some(map)) = shard.query(&ShardQuery::SeatMap(showtime)) else { panic!("no map") };
+        let seats = shard.ask(GetSeats(showtime)).unwrap().expect("the showtime exists");
+        let map = shard.ask(GetSeatMap(showtime)).unwrap().expect("the showtime exists");
         let names = ["available", "held", "sold", "blocked"];
         let states = seats.states.iter().enumerate();
         let states =

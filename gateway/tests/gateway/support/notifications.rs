@@ -17,8 +17,10 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
-use vestibule_cluster::{CallError, ClusterCalls, Consistency};
-use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessage, SetLimits, ShardCommand, ShowtimeId};
+use vestibule_cluster::{CallError, ClusterCalls};
+use vestibule_engine::{
+    EventRecord, GetSinks, GroupId, InGroup, Lane, OutboxMessage, SetLimits, ShardCommand, ShowtimeId,
+};
 use vestibule_notifications::{CachedReader, Composer, Email, Mailbox, PrivateHostAllowlist};
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Destination, Relay, Sent, Settings};
 
@@ -130,7 +132,7 @@ impl RelayFixture {
     /// Waits until every event so far is delivered or dead-lettered.
     pub async fn settle(&self) {
         let is_done = async |group| {
-            let view = self.world.calls().sinks(GroupId(group), None, Consistency::Linearizable).await.unwrap();
+            let view = self.world.calls().read(InGroup(GroupId(group), GetSinks(None))).await.unwrap();
             view.sinks.iter().all(|sink| sink.waits_since.is_none())
         };
         self.until("all sinks are served", async || is_done(1).await && is_done(2).await).await;

@@ -8,8 +8,8 @@ use std::io::Write;
 use std::sync::LazyLock;
 use vestibule_api::rights::Right;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, OrganisationId, ShardCommand,
-    StaffAnswer, StaffQuery, StateMachine, codec,
+    Directory, DirectoryCommand, Envelope, GetErasures, GetJobsFrom, GroupId, OrganisationId, ShardCommand,
+    StateMachine, codec,
 };
 
 const EXCEPTIONS: &str = include_str!("../several-commands.txt");
@@ -22,9 +22,8 @@ tokio::task_local!(static COMMANDS: RefCell<Vec<String>>);
 
 /// Whether a job or an erasure is unfinished. The commands that are sent meanwhile count as its steps.
 pub fn has_job(directory: &Directory) -> bool {
-    let erasures = directory.query(&DirectoryQuery::Staff(StaffQuery::Erasures(None, true)));
-    directory.query(&DirectoryQuery::JobsFrom(OrganisationId(0))) != DirectoryAnswer::Jobs(Vec::new())
-        || erasures != DirectoryAnswer::Staff(StaffAnswer::Erasures(Vec::new()))
+    !directory.ask(GetJobsFrom(OrganisationId(0))).unwrap().is_empty()
+        || !directory.ask(GetErasures(None, true)).unwrap().is_empty()
 }
 
 /// Records a command that took effect outside a job.

@@ -39,10 +39,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
 use vestibule_cluster::placement::first_voters;
 use vestibule_engine::{
-    CorruptRow, Directory, GroupId, NodeNumber, RestoreStatus, Row, Sequence, Shard, ShardAnswer, ShardQuery,
-    ShowtimeId, StateMachine, Timestamp, begin_history, codec,
+    CorruptRow, Directory, GetShowtimes, GetStarts, GroupId, NodeNumber, RestoreStatus, Row, Sequence, Shard,
+    ShowtimeId, StateMachine, Timestamp, TypedQuery, WireQuery, begin_history,
 };
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery};
 
 /// How many rows are written at a time.
 const PAGE_LEN: usize = 256;
@@ -148,11 +147,7 @@ fn listed_showtimes(directory: &dyn Machine) -> Result<Vec<ShowtimeId>, String> 
     let mut listed = Vec::new();
     let mut after = None;
     loop {
-        let query = codec::encode(&DirectoryQuery::Starts { from: Timestamp(0), after });
-        let page = match codec::decode(&directory.query(&query).map_err(|error| error.to_string())?) {
-            Ok(DirectoryAnswer::Starts(page)) => page,
-            other => return Err(format!("unexpected response to the starts query: {other:?}")),
-        };
+        let page = ask(directory, GetStarts { from: Timestamp(0), after })?;
         listed.extend(page.starts.iter().map(|start| start.showtime));
         after = page.next;
         if after.is_none() {
@@ -166,11 +161,13 @@ fn showtimes(machine: &dyn Machine, group: GroupId) -> Result<Vec<ShowtimeId>, S
     if group == GroupId::DIRECTORY {
         return listed_showtimes(machine);
     }
-    let answer = machine.query(&codec::encode(&ShardQuery::Showtimes)).map_err(|error| error.to_string())?;
-    match codec::decode(&answer) {
-        Ok(ShardAnswer::Showtimes(showtimes)) => Ok(showtimes),
-        other => Err(format!("unexpected response to the showtimes query: {other:?}")),
-    }
+    ask(machine, GetShowtimes)
+}
+
+fn ask<Q: TypedQuery>(machine: &dyn Machine, query: Q) -> Result<Q::Answer, String> {
+    let answer = machine.query(&query.into_wire().encode()).map_err(|error| error.to_string())?;
+    let answer = Q::Wire::decode_answer(&answer).map_err(|error| error.to_string())?;
+    Q::unpack(answer).map_err(|error| error.to_string())
 }
 
 /// Reads a whole backup, loads every group and audits it, one at a time.

@@ -5,16 +5,14 @@
 use super::archive::Archive;
 use super::timeline::{Segment, Timeline};
 use super::{BackupError, BackupHead, BackupReader, BackupWriter, GroupHead, PAGE_LEN, Part, Verified, load};
-use crate::host::desired_placement::{query_local_directory, read_group_plan};
+use crate::host::desired_placement::{ask_local, read_group_plan};
 use crate::peers::convert::entry_from_proto;
 use crate::state::{Applied, GroupState, earlier, machine};
 use crate::types::{Entry, StoredMembership, to_log_id, to_position};
 use std::collections::BTreeMap;
 use std::io::{self, Read, Seek, Write};
 use std::time::Duration;
-use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, Erasure, GroupId, Job, OrganisationId, StaffAnswer, StaffQuery, Timestamp,
-};
+use vestibule_engine::{Erasure, GetErasures, GetJobsFrom, GroupId, Job, OrganisationId, Timestamp};
 
 /// How far the clocks of two leaders may differ.
 const SKEW_MAX: Duration = Duration::from_secs(1);
@@ -142,13 +140,12 @@ impl<F: Read + Write + Seek> Archive<F> {
             self.replay_group(&mut BackupReader::open(base)?, GroupId::DIRECTORY, &segments, ReplayTarget::Latest)?;
         let mut all = Vec::new();
         loop {
-            match query_local_directory(
-                &directory,
-                &DirectoryQuery::Staff(StaffQuery::Erasures(all.last().copied(), false)),
-            ) {
-                Some(DirectoryAnswer::Staff(StaffAnswer::Erasures(page))) if !page.is_empty() => all.extend(page),
-                _ => return Ok(all),
+            let page = ask_local(&directory, GetErasures(all.last().copied(), false));
+            let page = page.ok_or_else(|| std::io::Error::other("the metadata group did not list its erasures"))?;
+            if page.is_empty() {
+                return Ok(all);
             }
+            all.extend(page);
         }
     }
 
@@ -299,7 +296,7 @@ impl<F: Read + Write + Seek> Archive<F> {
 fn jobs(directory: &GroupState) -> BTreeMap<u64, Job> {
     let mut all = BTreeMap::new();
     let mut from = OrganisationId(0);
-    while let Some(DirectoryAnswer::Jobs(page)) = query_local_directory(directory, &DirectoryQuery::JobsFrom(from))
+    while let Some(page) = ask_local(directory, GetJobsFrom(from))
         && let Some(first) = page.first()
     {
         from = OrganisationId(first.organisation.0 + 1);

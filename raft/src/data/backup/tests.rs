@@ -3,7 +3,7 @@
 use crate::data::backup::*;
 use crate::state::machine::check_envelope;
 use vestibule_engine::{
-    CreateOrganisation, DirectoryCommand, Envelope, RequestId, SetGroups, Shard, Timestamp, UserId,
+    CreateOrganisation, DirectoryCommand, Envelope, RequestId, SetGroups, Shard, Timestamp, UserId, codec,
 };
 
 fn directory() -> Directory {

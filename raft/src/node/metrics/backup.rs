@@ -1,18 +1,15 @@
 //! Metrics about full backups and continuous backup.
 
 use super::{MetricSources, Scrape, signed};
-use crate::host::desired_placement::query_local_directory;
+use crate::host::desired_placement::ask_local;
 use crate::host::log_pins::ArchiveLag;
 use std::fmt;
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId};
+use vestibule_engine::{GetLastBackup, GroupId};
 
 pub(super) fn encode(sources: &MetricSources, scrape: &mut Scrape<'_>) -> fmt::Result {
     let MetricSources { groups, pins, clock, .. } = sources;
     let directory = groups.get(GroupId::DIRECTORY).ok();
-    let seconds = match directory.and_then(|it| query_local_directory(&it.state, &DirectoryQuery::LastBackup)) {
-        Some(DirectoryAnswer::LastBackup(Some(at))) => at.0 / 1_000,
-        _ => 0,
-    };
+    let seconds = directory.and_then(|it| ask_local(&it.state, GetLastBackup)?).map_or(0, |at| at.0 / 1_000);
     let help = "Unix time at which the cluster's last successful backup began, or 0 if it has none";
     scrape.gauge("last_backup_timestamp_seconds", help, signed(seconds))?;
 

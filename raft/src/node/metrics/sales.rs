@@ -5,6 +5,7 @@
 //! repeat the events of one [`INTERVAL`]. Rehearsals are not counted.
 
 use super::{MetricSources, Scrape, signed};
+use crate::host::desired_placement::ask_local;
 use crate::state::{GroupState, earlier};
 use bytes::Bytes;
 use prometheus_client::collector::Collector;
@@ -14,7 +15,8 @@ use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
 use vestibule_engine::{
-    Event, EventRecord, GroupId, QueueState, Sequence, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, codec,
+    Event, EventRecord, GetPaymentsUnderWay, GetReport, GetShowtime, GroupId, QueueState, Sequence, ShowtimeId,
+    Timestamp, codec,
 };
 
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -198,11 +200,8 @@ impl ShardReader {
     fn measure_queues(&mut self, state: &GroupState, now: Timestamp) -> QueueTotals {
         let mut totals = QueueTotals::default();
         self.queues.retain(|&id| {
-            let (Some(ShardAnswer::Showtime(Some(view))), Some(ShardAnswer::Report(Some(report)))) =
-                (query(state, &ShardQuery::Showtime(id)), query(state, &ShardQuery::Report(id)))
-            else {
-                return false;
-            };
+            let Some(view) = ask_local(state, GetShowtime(id)).flatten() else { return false };
+            let Some(report) = ask_local(state, GetReport(id)).flatten() else { return false };
             if view.updated_at < earlier(now, QUEUE_IDLE_MAX) {
                 return false;
             }
@@ -223,8 +222,8 @@ impl ShardReader {
             let mut after = None;
             let mut oldest = None;
             for _ in 0..PAYMENT_PAGES_MAX {
-                let page = query(state, &ShardQuery::PaymentsUnderWay { after, limit: PAYMENT_PAGE_LEN });
-                let Some(ShardAnswer::PaymentsUnderWay(page)) = page else { break };
+                let page = ask_local(state, GetPaymentsUnderWay { after, limit: PAYMENT_PAGE_LEN });
+                let Some(page) = page else { break };
                 oldest = page.iter().filter_map(|it| it.payment).map(|(_, begun_at)| begun_at).min();
                 after = page.last().map(|it| it.order.order);
                 if oldest.is_some() || after.is_none() {
@@ -236,8 +235,4 @@ impl ShardReader {
         }
         self.oldest_payment.1
     }
-}
-
-fn query(state: &GroupState, query: &ShardQuery) -> Option<ShardAnswer> {
-    codec::decode(&state.query(&codec::encode(query)).ok()?.0).ok()
 }

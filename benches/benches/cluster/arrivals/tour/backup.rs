@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{OrderState, Shard, ShardAnswer, ShardQuery};
+use vestibule_engine::{GetOrderRecords, InGroup, OrderSelection, OrderState, order_part};
 use vestibule_raft::seams::TcpConnector;
 
 /// The manual promises that a restore has every order that is this old.
@@ -73,9 +73,12 @@ pub(super) async fn check_replay(nodes: &Nodes, sale: &Sale) -> String {
     let mut seats = HashSet::new();
     let mut buyers = HashSet::new();
     for purchase in sale.purchases() {
-        let query = ShardQuery::Order(purchase.order);
-        let answer = cluster.query::<Shard>(sale.round.group(), &query, Consistency::Linearizable, LOAD_TIMEOUT).await;
-        let Ok((ShardAnswer::Order(Some(order)), _)) = answer else { panic!("{}: {answer:?}", purchase.order) };
+        let query = InGroup(
+            sale.round.group(),
+            GetOrderRecords { ids: vec![purchase.order], parts: order_part::View::parts() },
+        );
+        let record = cluster.ask(query, Consistency::Linearizable, LOAD_TIMEOUT).await.expect("an answer").pop();
+        let order = record.expect("the order is restored").unpack::<order_part::View>().expect("the order's view");
         assert_eq!((order.state, order.captured.amount), (OrderState::Completed, purchase.amount));
         assert_eq!(order.places.seats.len(), LIMIT);
         assert!(buyers.insert(order.user), "nobody has exceeded the limit");

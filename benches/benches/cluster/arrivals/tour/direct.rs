@@ -137,12 +137,8 @@ impl DirectEntrants {
 
     /// What became of the turns of all entrants.
     pub(super) async fn queue_report(&self) -> QueueReport {
-        let round = self.sale.round;
-        let query = ShardQuery::Report(round);
-        match self.cluster.query::<Shard>(round.group(), &query, Consistency::Linearizable, TIMEOUT).await {
-            Ok((ShardAnswer::Report(Some(report)), _)) => report.queue,
-            other => panic!("the round has no report: {other:?}"),
-        }
+        let report = self.cluster.ask(GetReport(self.sale.round), Consistency::Linearizable, TIMEOUT).await;
+        report.expect("an answer").expect("the round has a report").queue
     }
 
     /// Asks for every entrant's ticket, and compares its place with the draw.
@@ -151,9 +147,9 @@ impl DirectEntrants {
         let round = self.sale.round;
         let positions = shuffle.positions();
         let check = async |(number, &owner): (u64, &u32)| {
-            let query = ShardQuery::TicketOf { showtime: round, user: user_of(owner) };
-            let answer = calls.ask_shard(round.group(), &query, Consistency::AppliedMin(0)).await;
-            let Ok((ShardAnswer::Ticket(Some(ticket)), _)) = answer else { panic!("ticket {number}: {answer:?}") };
+            let query = GetTicketOf { showtime: round, user: user_of(owner) };
+            let answer = calls.ask(query, Consistency::AppliedMin(0)).await;
+            let Ok(Some(ticket)) = answer else { panic!("ticket {number}: {answer:?}") };
             assert_eq!((ticket.number.0, ticket.place), (number, Some(positions[number as usize - 1] + 1)));
         };
         stream::iter((1..).zip(&self.owners)).for_each_concurrent(IN_FLIGHT / 4, check).await;

@@ -12,7 +12,8 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BestSeats, HoldView, Refusal, SEATS_PER_HOLD_MAX, SeatId, SeatState, ShardAnswer, ShardQuery, ShowtimeId,
+    BestSeats, GetBuyer, HoldView, InGroup, Refusal, RemembersRequest, SEATS_PER_HOLD_MAX, SeatId, SeatState,
+    ShowtimeId,
 };
 
 /// The maximum number of attempts when other buyers take the chosen seats first.
@@ -105,7 +106,8 @@ impl CheckoutService {
             if basket.as_ref().is_some_and(|current| !current.hold.places.seats.is_empty()) {
                 // After a double click, the basket contains the seats found by the first click.
                 let request = key.request_id(&*self.ctx.ids, shopper.caller.user);
-                let is_repeated = attempt > 0 || self.ctx.cluster.remembers(shopper.showtime.group(), request).await?;
+                let is_repeated = attempt > 0
+                    || self.ctx.cluster.read(InGroup(shopper.showtime.group(), RemembersRequest(request))).await?;
                 return Ok(if is_repeated { SeatSearchOutcome::Held(index) } else { SeatSearchOutcome::NeedsOffer });
             }
             let wanted = if use_engine_search {
@@ -237,10 +239,9 @@ impl CheckoutService {
         BasketRequest { caller, showtime, .. }: BasketRequest<'_>,
     ) -> Result<(Option<HoldWithShowtime>, u64), ServiceError> {
         self.ctx.cache.showtime(showtime).await?;
-        let query = ShardQuery::Buyer { showtime, user: caller.user };
-        let (answer, position) =
-            self.ctx.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await?;
-        let newest = if let ShardAnswer::Buyer(Some(buyer)) = answer { buyer.holds.last().copied() } else { None };
+        let query = GetBuyer { showtime, user: caller.user };
+        let (buyer, position) = self.ctx.cluster.ask_with_position(query, Consistency::Linearizable).await?;
+        let newest = buyer.and_then(|buyer| buyer.holds.last().copied());
         let basket = match newest {
             Some(hold) => self.get_hold(caller, hold).await.ok().filter(|current| current.hold.order.is_none()),
             None => None,
