@@ -32,10 +32,10 @@ fn rolling_upgrade_from_the_last_release() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = released::LAST.program(root.path()) else { return };
     // Across the rounds, each node is upgraded first once and last once. The last node is the only one on the old
-    // version.
+    // version. Gateways follow the nodes, as the manual says.
     for round in 0..repetitions(1, 3) {
         let node = |number: usize| ClusterProcess::Node((number + round) % 3 + 1);
-        replace_all(&program, &[node(2), ClusterProcess::Gateway(1), node(0), ClusterProcess::Gateway(2), node(1)]);
+        replace_all(&program, &[node(2), node(0), node(1), ClusterProcess::Gateway(1), ClusterProcess::Gateway(2)]);
     }
 }
 

@@ -3,7 +3,8 @@
 use crate::support::World;
 use serde_json::json;
 use std::sync::atomic::Ordering;
-use vestibule_engine::LEVEL_SERVED_MIN;
+use vestibule_cluster::NodeReach;
+use vestibule_engine::{LEVEL_MAX, LEVEL_SERVED_MIN, Level};
 
 #[tokio::test(start_paused = true)]
 async fn gateway_is_ready_once_old_data_has_been_raised() {
@@ -12,6 +13,32 @@ async fn gateway_is_ready_once_old_data_has_been_raised() {
     assert_eq!(refused.status, 503);
     assert!(String::from_utf8_lossy(&refused.body).contains("has not been raised yet"));
     world.cluster.raise_to(LEVEL_SERVED_MIN);
+    assert_eq!(world.plain("GET", "/health/ready").send().await.status, 200);
+}
+
+/// Lets the gateway see three nodes. One without a level is unreachable.
+fn set_node_levels(world: &World, levels: [Option<Level>; 3]) {
+    let node = |(id, level_max)| NodeReach { level_max, ..NodeReach::new(id, "") };
+    *world.cluster.reach.lock() = (1..).zip(levels).map(node).collect();
+}
+
+#[tokio::test(start_paused = true)]
+async fn gateway_takes_no_traffic_while_a_reachable_node_is_older() {
+    let world = World::at_level(LEVEL_MAX - 1);
+    for path in ["/health/ready", "/health/serving", "/health/accepting"] {
+        set_node_levels(&world, [Some(LEVEL_MAX), Some(LEVEL_MAX - 1), Some(LEVEL_MAX)]);
+        let refused = world.plain("GET", path).send().await;
+        assert_eq!(refused.status, 503, "{path}");
+        assert!(String::from_utf8_lossy(&refused.body).contains("node 2 runs an older release"));
+        set_node_levels(&world, [Some(LEVEL_MAX), None, Some(LEVEL_MAX)]);
+        assert_eq!(world.plain("GET", path).send().await.status, 200, "{path}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn older_node_does_not_affect_readiness_after_the_upgrade() {
+    let world = World::new();
+    set_node_levels(&world, [Some(LEVEL_MAX), Some(LEVEL_MAX - 1), Some(LEVEL_MAX)]);
     assert_eq!(world.plain("GET", "/health/ready").send().await.status, 200);
 }
 
