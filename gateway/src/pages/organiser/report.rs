@@ -113,7 +113,7 @@ fn breakdown_tables(ShowtimeBreakdown { showtime, sales, pricing }: &ShowtimeBre
         tables.outlets = vec![row("online", None, &online), row("counter", None, counter)];
     }
     tables.taxes.extend(sales.taxes.iter().map(|it| TaxRow {
-        rate: TaxPercent(it.rate).to_string(),
+        rate: TaxPercent::from(it.rate).to_string(),
         net: amount(it.gross.saturating_sub(it.tax)),
         tax: amount(it.tax),
         gross: amount(it.gross),

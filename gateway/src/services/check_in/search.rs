@@ -7,7 +7,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::normalise_search;
 use crate::services::inventory::seat_notation;
 use crate::tokens::Caller;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_engine::{
     BoughtView, ExactAddress, GetAddressRecords, GetOrders, InGroup, OrderFilter, OrderId, OrderState, PassHolder,
     SeatId, ShowtimeId, order_part,

@@ -6,7 +6,7 @@ use crate::common::error::{ServiceError, no_such_showtime};
 use crate::drand::Chain;
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_api::bodies::draw::PublicDraw;
+use vestibule_api::convert::draw::PublicDraw;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DrawView, Entrants, GetDraw, GetDrawReceipt, GetDrawTimes, GetEntrants, GetInclusion, Inclusion, ShowtimeId,

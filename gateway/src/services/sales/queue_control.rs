@@ -10,7 +10,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_lines;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_engine::{
     AmendSale, AwaitOpening, CloseQueue, GetReport, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState,
     RecordBeacon, Report, ResumeQueue, Sale, SaleAmendment, SalePatch, SetQueueMessage, ShardCommand, ShowtimeId,
