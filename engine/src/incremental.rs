@@ -4,8 +4,8 @@
 //! are applied in between:
 //!
 //! ```text
-//!   look(query) ──▶ More(rest) ──▶ rest(state) ──▶ More(rest) ──▶ … ──▶ Answer
-//!               commands        commands        commands
+//!   begin_query(query) ──▶ More(rest) ──▶ rest(state) ──▶ More(rest) ──▶ … ──▶ Answer
+//!                      commands        commands        commands
 //! ```
 //!
 //! The answer includes each record once, as of the step that read it.

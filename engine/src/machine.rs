@@ -49,7 +49,7 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
 
     /// Runs the first step of a query, which takes at most about a millisecond. If more work remains, returns a
     /// continuation to call after waiting commands have been applied.
-    fn look(&self, query: &Self::Query) -> QueryStep<Self> {
+    fn begin_query(&self, query: &Self::Query) -> QueryStep<Self> {
         QueryStep::Answer(self.query(query))
     }
 

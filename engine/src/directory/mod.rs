@@ -352,10 +352,10 @@ impl StateMachine for Directory {
     }
 
     fn query(&self, query: &DirectoryQuery) -> DirectoryAnswer {
-        self.look(query).finish(self)
+        self.begin_query(query).finish(self)
     }
 
-    fn look(&self, query: &DirectoryQuery) -> QueryStep<Self> {
+    fn begin_query(&self, query: &DirectoryQuery) -> QueryStep<Self> {
         self.start_query(query)
     }
 

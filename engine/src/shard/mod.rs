@@ -387,10 +387,10 @@ impl StateMachine for Shard {
     }
 
     fn query(&self, query: &ShardQuery) -> ShardAnswer {
-        self.look(query).finish(self)
+        self.begin_query(query).finish(self)
     }
 
-    fn look(&self, query: &ShardQuery) -> QueryStep<Self> {
+    fn begin_query(&self, query: &ShardQuery) -> QueryStep<Self> {
         self.start_query(query)
     }
 

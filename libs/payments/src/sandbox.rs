@@ -92,7 +92,8 @@ pub enum Refunds {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     /// The buyer's action.
-    pub deed: BuyerAction,
+    #[serde(rename = "deed")]
+    pub action: BuyerAction,
     /// How webhooks are delivered.
     pub notices: WebhookTiming,
     /// The outcome of the first refund.
@@ -107,7 +108,7 @@ impl Choice {
         }
         let notices = notices.map_or(Ok(WebhookTiming::default()), |name| read("notices", name))?;
         let refunds = refunds.map_or(Ok(Refunds::default()), |name| read("refunds", name))?;
-        Ok(Self { deed: read("action", action)?, notices, refunds })
+        Ok(Self { action: read("action", action)?, notices, refunds })
     }
 }
 
@@ -168,7 +169,7 @@ impl Sandbox {
         };
         if let Some(choice) = choice.filter(|_| memo.is_empty()) {
             memo = self.write_memo(order, id, choice).await?;
-            let wait = if choice.deed == BuyerAction::Later { PENDING_DURATION } else { Duration::ZERO };
+            let wait = if choice.action == BuyerAction::Later { PENDING_DURATION } else { Duration::ZERO };
             self.notify(reference_of(order, id), false, choice.notices, wait);
         }
         Ok(Some((amount, self.status_of(&memo, amount))))
@@ -196,7 +197,7 @@ impl Sandbox {
 
     fn status_of(&self, memo: &str, amount: Money) -> Status {
         let Some(memo) = Memo::<Choice>::of(memo) else { return Status::Open };
-        match memo.what.deed {
+        match memo.what.action {
             BuyerAction::Later if !memo.is_older(PENDING_DURATION, self.store.now()) => Status::Pending,
             BuyerAction::Pay | BuyerAction::Later => Status::Paid { amount, charge: String::new() },
             BuyerAction::Decline => Status::Failed,
@@ -240,7 +241,8 @@ impl Provider for Sandbox {
 
     fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel> {
         Box::pin(async move {
-            let choice = Choice { deed: BuyerAction::Cancel, notices: WebhookTiming::Never, refunds: Refunds::Arrive };
+            let choice =
+                Choice { action: BuyerAction::Cancel, notices: WebhookTiming::Never, refunds: Refunds::Arrive };
             let status = self.status_of(&self.write_memo(payment.order, payment.id, choice).await?, payment.amount);
             Ok(if status == Status::Expired { Cancel::Canceled } else { Cancel::TooLate })
         })

@@ -15,7 +15,7 @@ pub(crate) trait Machine: Send + Sync {
     fn apply(&mut self, at: Timestamp, commands: &[Bytes]) -> Result<Vec<Reply>, DecodeError>;
     /// The kind of permanent state that a command would add, if any.
     fn growth(&self, command: &[u8]) -> Result<Option<Growth>, DecodeError>;
-    /// Runs the first step of a query: see [`StateMachine::look`]. Given a time, the answer is
+    /// Runs the first step of a query: see [`StateMachine::begin_query`]. Given a time, the answer is
     /// [adjusted](StateMachine::as_of) to it.
     fn begin_query(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError>;
     /// Runs the next step of a query.
@@ -85,7 +85,7 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
     }
 
     fn begin_query(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError> {
-        Ok(self.to_query_progress(at, self.machine.look(&codec::decode(query)?)))
+        Ok(self.to_query_progress(at, self.machine.begin_query(&codec::decode(query)?)))
     }
 
     fn continue_query(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress {

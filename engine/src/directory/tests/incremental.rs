@@ -29,7 +29,7 @@ fn search(text: &str) -> DirectoryQuery {
 fn search_runs_in_short_steps() {
     let directory = large_directory();
     for (text, found) in [("nowhere", 0), ("EVENING 2000", 1), (&*format!("{}nowhere", "e ".repeat(400)), 0)] {
-        let mut step = directory.look(&search(text));
+        let mut step = directory.begin_query(&search(text));
         let mut step_count = 1;
         let events = loop {
             match step {
@@ -50,7 +50,7 @@ fn search_runs_in_short_steps() {
 #[test]
 fn the_catalogue_may_change_during_a_search() {
     let mut directory = large_directory();
-    let QueryStep::More(rest) = directory.look(&search("evening 19")) else { panic!("it is short") };
+    let QueryStep::More(rest) = directory.begin_query(&search("evening 19")) else { panic!("it is short") };
     let renamed = UpdateEvent {
         by: ADMIN,
         event: EventId(1_999),

@@ -30,7 +30,7 @@ fn busy_shard() -> Shard {
 /// Runs a query. Returns the number of steps and the answer.
 fn run_query(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
     READS.set(0);
-    let mut step = shard.look(query);
+    let mut step = shard.begin_query(query);
     for step_count in 1.. {
         let reads = READS.replace(0);
         assert!(reads <= COST_MAX, "one look of {query:?} read {reads} values");
@@ -77,7 +77,7 @@ fn no_query_reads_many_orders_at_once() {
 #[test]
 fn orders_placed_during_a_query_are_counted_once() {
     let mut shard = busy_shard();
-    let QueryStep::More(rest) = shard.look(&ShardQuery::Report(showtime_id())) else { panic!("it is short") };
+    let QueryStep::More(rest) = shard.begin_query(&ShardQuery::Report(showtime_id())) else { panic!("it is short") };
     let user = UserId(1);
     let choice = SeatChoice::Area { area: AreaId(0), quantity: 1 };
     let hold = HoldSeats { showtime: showtime_id(), user, ticket: None, channel: None, choice };
@@ -102,7 +102,7 @@ fn growing_queue_of_a_million_is_counted_incrementally() {
         assert!(shard.apply(Timestamp(0), &batch).iter().all(|reply| reply.result.is_ok()));
     };
     (0..1_000).for_each(|batch| join(&mut shard, batch * 1_000..(batch + 1) * 1_000));
-    let mut step = shard.look(&ShardQuery::Demand(showtime_id()));
+    let mut step = shard.begin_query(&ShardQuery::Demand(showtime_id()));
     let mut step_count = 0;
     while let QueryStep::More(rest) = step {
         join(&mut shard, 1_000_000 + step_count..1_000_001 + step_count);

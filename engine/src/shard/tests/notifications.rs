@@ -229,7 +229,7 @@ fn drawn_queue_search_is_incremental_and_paginated() {
         "0s org sale draw prequeue=0s opens=1s; 0s repeat 300 u{} join; 0s repeat 300 u{} contact phone=1; 1s org tick",
     );
     let query = |from| ShardQuery::Reachable { showtime: showtime_id(), from, to: u64::MAX };
-    assert!(matches!(world.shard.look(&query(1)), QueryStep::More(_)));
+    assert!(matches!(world.shard.begin_query(&query(1)), QueryStep::More(_)));
     let [first, second] = [1, 257].map(|from| match world.shard.query(&query(from)) {
         ShardAnswer::Reachable(found) => found,
         other => panic!("{other:?}"),

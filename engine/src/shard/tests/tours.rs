@@ -21,7 +21,7 @@ fn check(expect: Expect) {
 
 /// When the first date went on sale, and how many seats it sold in the first ten minutes.
 fn pace(shard: &Shard) -> String {
-    let step = shard.look(&ShardQuery::Demand(parse_showtime("date1")));
+    let step = shard.begin_query(&ShardQuery::Demand(parse_showtime("date1")));
     let QueryStep::Answer(ShardAnswer::Demand(Some(demand))) = step else { panic!("another answer") };
     match demand.opened_at {
         Some(opened_at) => format!("since {}s, {} sold", opened_at.0 / 1_000, demand.sold_within[0]),
