@@ -17,6 +17,7 @@ use vestibule_api::bodies::address_records::AddressRecordsBody;
 use vestibule_api::bodies::address_records::{ConsentBody, PersonExportBody};
 use vestibule_api::bodies::receipts::BillingAddressBody;
 use vestibule_api::bodies::waitlist::WaitlistEntryBody;
+use vestibule_engine::order_part;
 use vestibule_notifications::links::order_number;
 
 pub(super) async fn find(
@@ -57,12 +58,13 @@ pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -
         let day = time_zones::day(it.showtime.starts_at(), &time_zones::named(event.zone(it.showtime.info.venue)));
         summary.push(format!("{}: {}, {day}", order_number(it.order.order), event.event.details.title));
     }
+    let accounts = app.ctx.read_orders(ids, order_part::Account).await?;
     let body = PersonExportBody {
         email: email.trim().to_owned(),
         summary,
         orders: shop_order_bodies(app, &orders).await?,
         billing_addresses: addresses.map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
-        marketing_consents: app.ctx.order_accounts(ids).await?.into_values().filter_map(ConsentBody::of).collect(),
+        marketing_consents: accounts.into_values().filter_map(|it| ConsentBody::of(*it)).collect(),
         records: records_body(&records),
     };
     // People read this file, so it is indented.

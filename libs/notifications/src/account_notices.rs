@@ -7,10 +7,10 @@ use crate::error::ComposeError;
 use crate::links::received_pass_path;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccountNotice, ERASED_ADDRESS, OrderState, SecurityChange, ShowtimeId, TicketRef, UserId, canonical_email,
-    is_same_email,
+    AccountNotice, ERASED_ADDRESS, GetAddressee, OrderState, SecurityChange, ShowtimeId, TicketRef, UserId,
+    canonical_email, is_same_email, order_part,
 };
-use vestibule_web::views::Moment;
+use vestibule_web::views::{EmailButton, Moment};
 use vestibule_web::{Language, Words};
 
 /// The link of an order or of a transferred ticket.
@@ -74,14 +74,14 @@ impl Composer {
             let keys = self.reader().keys().await?;
             match *ticket {
                 TicketRef::Order(id) => {
-                    let Some(buyer) = self.cluster().addressee(id).await? else { continue };
+                    let Some(buyer) = self.cluster().read(GetAddressee(id)).await? else { continue };
                     let path = format!("/t/{}", keys.1.code(id, buyer.link));
                     let order = buyer.bought.order;
                     let is_unpaid = order.state == OrderState::PendingPayment;
                     links.push(TicketLink { email: order.email, showtime: order.showtime, path, is_unpaid });
                 }
                 TicketRef::Transfer(id, number) => {
-                    let Some(lines) = self.cluster().order_lines(id).await? else { continue };
+                    let Some(lines) = self.cluster().order(id, order_part::Lines).await? else { continue };
                     let Some(transfer) = lines.transfers.get(number as usize) else { continue };
                     let path = received_pass_path(id, transfer.line_id, &keys.1.transfer_token(id, transfer));
                     let email = transfer.email.clone();
@@ -110,7 +110,8 @@ impl Composer {
             let mut lines = vec![show.title.clone(), words.date(&start)];
             lines.extend(link.is_unpaid.then(|| words.word("email-account-unpaid")));
             let url = self.url(&format!("{}?lang={}", link.path, language.code()));
-            view.button = (links.len() == 1).then(|| (words.word("email-open-tickets"), url.clone()));
+            view.button =
+                (links.len() == 1).then(|| EmailButton { label: words.word("email-open-tickets"), url: url.clone() });
             lines.extend(view.button.is_none().then_some(url));
             view.paragraphs.push(lines);
         }

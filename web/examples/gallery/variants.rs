@@ -4,9 +4,9 @@ use super::organiser::{basic_console, sale_stats};
 use super::sample::{add_variant, copy_sample};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
-    AreaPlaces, BlockedSeatsPage, Cluster, Console, DedicatedGroupView, DrawPage, GuestList, Lots, MovedDraw,
-    OrganiserOrder, Outstanding, Planner, QueuePage, RevenueRow, RevenueTables, SaleState, SaleTerms, SalesReport,
-    SavedField, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
+    AreaPlaces, BlockedSeatsPage, Cluster, ClusterMove, Console, DedicatedGroupView, DrawPage, GuestList, Lots,
+    MovedDraw, OrganiserOrder, Outstanding, Planner, QueuePage, RevenueRow, RevenueTables, SaleState, SaleTerms,
+    SalesReport, SavedField, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
 };
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -31,7 +31,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "queue-closed-by-hand", "replaced").view::<QueuePage>().new_sale =
         Some("/showtimes/showtime_14".to_owned());
 
-    add_variant(samples, "queue-outside", "accessible").view::<QueuePage>().is_only_accessible_left = true;
+    add_variant(samples, "queue-outside", "accessible").view::<QueuePage>().hints.is_only_accessible_left = true;
     add_variant(samples, "event", "accessible");
 
     let moved = add_variant(samples, "draw-fixed", "moved").view::<DrawPage>();
@@ -55,11 +55,11 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "organiser-terms-open", "addresses").view::<SaleTerms>().has_email_limit = true;
     for placement in ["moves", "live", "not-selling", "other-plan", "none-left"] {
         add_variant(samples, "organiser-terms", &format!("rush-{placement}")).view::<SaleTerms>().dedicated_group =
-            Some(DedicatedGroupView { until: None, others: 3, way: placement });
+            Some(DedicatedGroupView { until: None, others: 3, placement });
     }
     let moved = add_variant(samples, "organiser-terms", "rush").view::<SaleTerms>();
     moved.dedicated_group =
-        Some(DedicatedGroupView { until: Some(moment(OPENING + 7 * DAY)), others: 2, way: "stays" });
+        Some(DedicatedGroupView { until: Some(moment(OPENING + 7 * DAY)), others: 2, placement: "stays" });
     moved.has_moved = true;
     add_variant(samples, "plan-review", "rush").view::<Planner>().wants_dedicated_group = true;
     let grown = add_variant(samples, "cluster", "grown").view::<Cluster>();
@@ -68,8 +68,11 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         node.is_running = Some(node.id != 2);
     }
     grown.advice = vec!["no group uses node 4: `vestibule ctl rebalance` gives it its share".to_owned()];
-    grown.moves =
-        vec![(moment(OPENING), "node 2 takes the lead of g3 from node 1".to_owned(), "node 1 is drained".to_owned())];
+    grown.moves = vec![ClusterMove {
+        at: moment(OPENING),
+        change: "node 2 takes the lead of g3 from node 1".to_owned(),
+        reason: "node 1 is drained".to_owned(),
+    }];
     add_variant(samples, "office-order", "theirs").view::<OrganiserOrder>().conflicts =
         Some(vec![saved("name", "Ann"), saved("email", "ann@example.org")]);
     add_variant(samples, "office-guests", "earlier").view::<GuestList>().replaced_showtimes =
@@ -90,7 +93,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "office-seats", "overlap").view::<BlockedSeatsPage>().overlaps = vec![sponsor, by_plan, taken];
     let areas = add_variant(samples, "office-seats", "areas").view::<BlockedSeatsPage>();
     let area =
-        |name: &str| AreaPlaces { name: name.to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
+        |name: &str| AreaPlaces { name: name.to_owned(), capacity: 3_000, blocked: 200, taken: 1_204, free: 1_596 };
     areas.areas = vec![area("Floor"), area("Terrace")];
     areas.is_area_resized = true;
     areas.rejected_area = Some(["Terrace", "900", "200"].map(str::to_owned));

@@ -1,9 +1,6 @@
 //! The queue page, from before the sale to its end.
 
-use super::{
-    AutoRefresh, EntryRequirements, Frame, LiveTerms, Moment, PageView, PassTermsView, Place, PriceGroup, SaleSchedule,
-    Show,
-};
+use super::{AutoRefresh, Frame, LiveTerms, Moment, PageView, Place, PriceGroup, SaleHintsView, Show};
 use serde::Serialize;
 
 /// The queue page.
@@ -11,7 +8,7 @@ use serde::Serialize;
 pub struct QueuePage {
     pub show: Show,
     /// The visitor's queue state.
-    pub stand: QueueViewState,
+    pub status: QueueViewState,
     /// Price categories with their availability, in seat map order, which also determines their colours.
     pub prices: Vec<PriceGroup>,
     /// The organiser's message to everyone in the queue.
@@ -55,15 +52,9 @@ pub struct QueuePage {
     pub terms: Option<LiveTerms>,
     /// Whether the visitor has yet to meet the entry rule, whatever it becomes.
     pub follows_entry: bool,
-    /// The terms that limit resale, unless they restrict nothing.
-    pub pass_terms: Option<PassTermsView>,
-    pub schedule: Option<SaleSchedule>,
-    /// Shown to a visitor who has not met them yet.
-    pub entry_requirements: Option<EntryRequirements>,
-    /// Whether only wheelchair spaces and companion seats are left.
-    pub is_only_accessible_left: bool,
-    pub invites_to_waitlist: bool,
-    pub waitlist_position: Option<u64>,
+    /// Flattened, because other pages share the templates that read these fields.
+    #[serde(flatten)]
+    pub hints: SaleHintsView,
 }
 
 impl PageView for QueuePage {
@@ -76,7 +67,7 @@ impl PageView for QueuePage {
     }
 
     fn auto_refresh(&self, frame: &Frame) -> Option<AutoRefresh<'_>> {
-        match self.stand {
+        match self.status {
             QueueViewState::Lost { retry_after, .. } => Some(AutoRefresh::after(retry_after)),
             _ => frame.renew_after.map(AutoRefresh::after),
         }
@@ -176,8 +167,7 @@ pub enum QueueViewState {
     },
     /// The queue is temporarily unreachable. The visitor keeps their position.
     Lost {
-        /// The last known position, and when it was read.
-        last: Option<(Place, Moment)>,
+        last: Option<LastPosition>,
         /// Seconds until the page reloads.
         retry_after: u32,
     },
@@ -262,4 +252,11 @@ pub struct Lots {
     pub until: Moment,
     /// The seconds remaining in the period.
     pub left: u64,
+}
+
+/// The visitor's last known queue position.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct LastPosition {
+    pub place: Place,
+    pub read_at: Moment,
 }

@@ -19,7 +19,9 @@ use vestibule_api::convert::queue_pace::is_full;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
 use vestibule_engine::{Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketState, TicketView, Timestamp};
-use vestibule_web::views::{Delay, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueueViewState, Show};
+use vestibule_web::views::{
+    Delay, LastPosition, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueueViewState, Show,
+};
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_REFRESH_SECS: u32 = 30;
@@ -91,7 +93,7 @@ pub(super) async fn view(
     let is_room = context.showtime.info.room.is_some();
     let view = QueuePage {
         show: context.show.clone(),
-        stand: state,
+        status: state,
         prices: current_prices(&context.status),
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
@@ -113,12 +115,7 @@ pub(super) async fn view(
         is_rough_count: any_ticket.and_then(|it| people_ahead(it, &context.status)).is_some_and(is_rough_count),
         terms: (!is_room).then(|| sale_terms(&context.status, joining_at, |at| context.moment(at))),
         follows_entry: hints.has_gate_to_pass,
-        pass_terms: hints.pass_terms,
-        schedule: hints.schedule,
-        entry_requirements: hints.entry_requirements,
-        is_only_accessible_left: hints.is_only_accessible_left,
-        invites_to_waitlist: hints.invites_to_waitlist,
-        waitlist_position: hints.waitlist_position,
+        hints: hints.view,
     };
     Ok((view, renew_after))
 }
@@ -339,9 +336,9 @@ pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: 
         let ahead = ticket.ahead?;
         let called = place.saturating_sub(ahead);
         let place = Place { place, ahead: positions_between(called, place), called, number: None };
-        Some((place, moment(at, show.starts_at.zone.as_deref())))
+        Some(LastPosition { place, read_at: moment(at, show.starts_at.zone.as_deref()) })
     });
-    let view = QueuePage { show, stand: QueueViewState::Lost { last, retry_after }, ..QueuePage::default() };
+    let view = QueuePage { show, status: QueueViewState::Lost { last, retry_after }, ..QueuePage::default() };
     let settings = FrameSettings { refresh_secs: Some(retry_after), ..FrameSettings::default() };
     visit.render(StatusCode::SERVICE_UNAVAILABLE, view, settings).await
 }
