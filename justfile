@@ -96,9 +96,8 @@ types:
 clippy:
     cargo clippy --workspace --all-targets --test chaos --test browser --features full --locked -- -D warnings
 
-# Checks the program and the client with the features that are shipped. Every other build adds those of the tests.
+# Checks the program with the features that are shipped. Every other build adds those of the tests.
 check-shipped:
-    cargo check --locked -p vestibule-client
     cargo check --locked -p vestibule --features full
 
 # Checks the fuzz targets, which are a workspace of their own.

@@ -18,6 +18,8 @@ OTHER_SETTINGS = ("--profile", "--release", "--config")
 CODE_GENERATOR = "vestibule-proto-codegen"
 # The crates that `--features full` changes. The feature also builds some libraries for its procedural macros.
 CHANGED_BY_FULL = {"vestibule_brokers", "vestibule_mail", "vestibule_relay", "vestibule_servers"}
+# The client turns off the feature `engine` of the API crate. Its build here is the check that both compile without it.
+BUILT_WITHOUT_ENGINE = {"vestibule_api", "vestibule_client"}
 # The engine has no tests of its own, and only its dependents enable its feature `model`.
 WITHOUT_TESTS = {"vestibule-engine", "vestibule-workspace-hack"}
 
@@ -66,6 +68,8 @@ def libraries(command: str) -> dict[str, set[str]]:
 
 
 def is_expected(command: str, library: str) -> bool:
+    if command.endswith("-p vestibule-client"):
+        return library in BUILT_WITHOUT_ENGINE
     return "--features full" in command and (library in CHANGED_BY_FULL or not library.startswith("vestibule_"))
 
 
