@@ -34,7 +34,7 @@
 //! # }
 //! ```
 //!
-//! Every other request uses [`Client::call`]. This program orders a hold with a promo code, and downloads its tickets
+//! Every other request uses [`Client::call`]. This program orders a hold in a buyer's name, and downloads its tickets
 //! after paying:
 //!
 //! ```no_run
@@ -45,7 +45,7 @@
 //! let input = OrderInput {
 //!     hold_id,
 //!     email: "ann@example.org".to_owned(),
-//!     promo_code: Some("SPRING".to_owned()),
+//!     name: Some("Ann".to_owned()),
 //!     ..Default::default()
 //! };
 //! let order = client.call(&endpoints::PLACE_ORDER, ()).json(&input).token(&token).key(&client.new_key()).await?;
