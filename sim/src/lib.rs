@@ -87,6 +87,7 @@ mod names;
 pub mod net;
 pub mod operator;
 pub mod options;
+pub mod order_query;
 mod pause;
 mod plan;
 pub mod plant;

@@ -300,13 +300,14 @@ impl Plant {
         self.machines.values().filter(|machine| machine.standing.get() == standing).map(|machine| machine.id).collect()
     }
 
-    /// Queries the most up-to-date replica of the directory.
+    /// Queries the most up-to-date replica of the directory. `None` if no replica is running.
     fn ask_directory<Q: TypedQuery<Wire = DirectoryQuery>>(&self, query: Q) -> Option<Q::Answer> {
         let nodes = self.members().into_iter().filter_map(|id| self.machines[&id].node());
         let states = nodes.filter_map(|node| node.state(GroupId::DIRECTORY));
-        let (answer, _) =
-            states.max_by_key(|state| state.progress().next_index)?.query(&codec::encode(&query.into_wire())).ok()?;
-        Q::unpack(codec::decode(&answer).ok()?).ok()
+        let state = states.max_by_key(|state| state.progress().next_index)?;
+        let (answer, _) = state.query(&codec::encode(&query.into_wire())).expect("a running replica answers queries");
+        let answer = codec::decode(&answer).expect("a replica's answer decodes");
+        Some(Q::unpack(answer).expect("the answer belongs to the query"))
     }
 
     /// The nodes and placements in the directory, from its most advanced replica.

@@ -9,6 +9,7 @@ use crate::dice::Dice;
 use crate::disk::SimDisk;
 use crate::names::PORT;
 use crate::net::{self, Certificate, SimConnector};
+use crate::order_query::GetOrder;
 use crate::plant::Plant;
 use crate::power::Power;
 use crate::spawner::TaskSpawner;
@@ -24,7 +25,7 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Event, GroupId, OrderId, OrderState, ShardAnswer, ShardQuery, TaxReceipt, UserId};
+use vestibule_engine::{Event, GroupId, OrderId, OrderState, TaxReceipt, UserId, order_part};
 use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead};
 use vestibule_raft::node::{Node, NodeConfig, NodeSeams};
 use vestibule_raft::seams::Clock;
@@ -206,9 +207,8 @@ impl Restore {
         }
         let cluster: &dyn Cluster = &*cluster;
         for (&id, &user) in &orders {
-            let query = ShardQuery::Order(id);
-            match cluster.query(id.group(), &query, Consistency::Linearizable, TIMEOUT).await?.0 {
-                ShardAnswer::Order(Some(order)) if order.user == user && order.state != OrderState::PendingPayment => {}
+            match cluster.ask(GetOrder(id, order_part::View), Consistency::Linearizable, TIMEOUT).await? {
+                Some(order) if order.user == user && order.state != OrderState::PendingPayment => {}
                 other => {
                     return Err(format!("{id} was completed before the backup, but is restored as {other:?}").into());
                 }

@@ -3,8 +3,8 @@
 use super::{Checker, Observation, accepted_command};
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    CounterFilter, CounterMethod, CounterPayment, Event, GroupId, HoldId, OrganisationId, Outcome, Settlement,
-    ShardAnswer, ShardCommand, ShardQuery, Tender, Timestamp, UserId,
+    CounterFilter, CounterMethod, CounterPayment, Event, GetCounterEntries, GroupId, HoldId, OrganisationId, Outcome,
+    Settlement, ShardCommand, Tender, Timestamp, UserId,
 };
 
 type Drawers = BTreeMap<(UserId, Tender), i64>;
@@ -72,7 +72,8 @@ impl Checker for CashUp {
             let Some(mut missing) = self.drawers.get(group).cloned() else { continue };
             let until = Timestamp(u64::MAX);
             let mut filter = CounterFilter { organisation: self.organisation, until, ..CounterFilter::default() };
-            while let ShardAnswer::CounterEntries(page) = replica.ask(&ShardQuery::CounterEntries(filter))? {
+            loop {
+                let page = replica.ask(GetCounterEntries(filter))?;
                 for entry in page.entries {
                     if let CounterMethod::Tender(tender) = entry.method {
                         *missing.entry((entry.clerk, tender)).or_default() -= entry.amount.amount;

@@ -12,8 +12,8 @@ use crate::visits::{Event as Step, HttpAction, Said};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    DrawBundle, Entrants, Event, EventRecord, Inclusion, Method, Receipt, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, TicketNumber, UserId,
+    DrawBundle, Entrants, Event, EventRecord, GetDraw, GetDrawReceipt, GetEntrants, Inclusion, Method, Receipt,
+    ShardCommand, ShowtimeId, TicketNumber, UserId,
 };
 
 type Hash = [u8; 32];
@@ -286,17 +286,17 @@ impl Checker for Draw {
             let Some(bundle) = &line.bundle else { continue };
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
                 let said = |what: String| format!("{showtime} on node {node}: {what}");
-                match replica.ask(&ShardQuery::Draw(showtime))? {
-                    ShardAnswer::Draw(Some(view)) if view.bundle.as_deref() == Some(bundle) => {}
+                match replica.ask(GetDraw(showtime))? {
+                    Some(view) if view.bundle.as_deref() == Some(bundle) => {}
                     _ => return Err(said("the replica's draw differs from the log".to_owned())),
                 }
                 let fixed = Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root };
-                if replica.ask(&ShardQuery::Entrants(showtime))? != ShardAnswer::Entrants(Some(fixed)) {
+                if replica.ask(GetEntrants(showtime))? != Some(fixed) {
                     return Err(said("the replica's entrants differ from the log".to_owned()));
                 }
                 for number in 1..=bundle.entrants {
-                    let query = ShardQuery::Receipt { showtime, number: TicketNumber(number) };
-                    let ShardAnswer::Receipt(Some(receipt)) = replica.ask(&query)? else {
+                    let query = GetDrawReceipt { showtime, number: TicketNumber(number) };
+                    let Some(receipt) = replica.ask(query)? else {
                         return Err(said(format!("ticket {number} has no receipt")));
                     };
                     check_receipt(line, number, &receipt).map_err(said)?;
@@ -313,7 +313,7 @@ mod tests {
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
-        BeaconPlan, JoinQueue, OpenQueue, RecordBeacon, Sale, SalePatch, TicketId, Timestamp, UpdateSale,
+        BeaconPlan, JoinQueue, OpenQueue, RecordBeacon, Sale, SalePatch, ShardAnswer, TicketId, Timestamp, UpdateSale,
     };
 
     fn drawn() -> (Stage, Observation) {
@@ -421,9 +421,9 @@ mod tests {
         let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect("every receipt verifies");
         let line = &checker.lines[&stage.showtime()];
-        let query = ShardQuery::Receipt { showtime: stage.showtime(), number: TicketNumber(5) };
+        let query = GetDrawReceipt { showtime: stage.showtime(), number: TicketNumber(5) };
         let replica = stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1 exists");
-        let Ok(ShardAnswer::Receipt(Some(receipt))) = replica.ask(&query) else { unreachable!("it has one") };
+        let Ok(Some(receipt)) = replica.ask(query) else { unreachable!("it has one") };
         check_receipt(line, 5, &receipt).expect("the unmodified receipt verifies");
         check_receipt(line, 6, &receipt).expect_err("another ticket's receipt must fail");
         let mut wrong = receipt.clone();
@@ -443,11 +443,9 @@ mod tests {
         let (stage, observation) = drawn();
         let showtime = stage.showtime();
         let replica = stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1");
-        let query = ShardQuery::Receipt { showtime, number: TicketNumber(5) };
-        let Ok(ShardAnswer::Receipt(Some(receipt))) = replica.ask(&query) else { unreachable!("it has one") };
-        let Ok(ShardAnswer::Draw(Some(draw))) = replica.ask(&ShardQuery::Draw(showtime)) else {
-            unreachable!("it was drawn")
-        };
+        let query = GetDrawReceipt { showtime, number: TicketNumber(5) };
+        let Ok(Some(receipt)) = replica.ask(query) else { unreachable!("it has one") };
+        let Ok(Some(draw)) = replica.ask(GetDraw(showtime)) else { unreachable!("it was drawn") };
         let bundle = draw.bundle.expect("the line is open");
         let shown = |user, action, said| {
             Draw::default().observe(&joined([observation.clone(), visited(&[(Some(UserId(user)), action, said)])]))

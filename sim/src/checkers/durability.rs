@@ -5,11 +5,12 @@
 
 use super::{Checker, Observation, joined_waitlist, taken_back};
 use crate::history::{Answer, Ask, Call, Happening};
+use crate::order_query::GetOrder;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    DirectoryCommand, DirectoryQuery, Event, EventId, GroupId, HoldAnswer, HoldId, OfferId, OrderId, OrderState,
-    Outcome, PaymentId, Reply, Sale, SeatId, Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    TicketNumber, UserId,
+    DirectoryCommand, DirectoryQuery, Event, EventId, GetHold, GetSeats, GetShowtime, GetTicket, GetWaitlist, GroupId,
+    HoldAnswer, HoldId, OfferId, OrderId, OrderState, OrderView, Outcome, PaymentId, Reply, Sale, SeatId, Settlement,
+    ShardCommand, ShowtimeId, TicketNumber, UserId, order_part,
 };
 
 /// The state of a blocked seat in [`vestibule_engine::SeatsView`].
@@ -183,8 +184,8 @@ impl Durability {
         })
     }
 
-    fn check_order(&self, id: OrderId, user: UserId, answer: &ShardAnswer) -> Result<(), String> {
-        let ShardAnswer::Order(Some(order)) = answer else { return Err(format!("{id} is lost")) };
+    fn check_order(&self, id: OrderId, user: UserId, stored: Option<&OrderView>) -> Result<(), String> {
+        let Some(order) = stored else { return Err(format!("{id} is lost")) };
         if order.user != user {
             return Err(format!("the owner of {id} changed from {user} to {}", order.user));
         }
@@ -290,9 +291,9 @@ impl Checker for Durability {
         for ((node, group), replica) in &last.replicas {
             let said = |what: String| format!("node {node}: {what}");
             for (&id, &user) in self.holds.iter().filter(|(id, _)| id.group() == *group) {
-                match replica.ask(&ShardQuery::Hold(id))? {
-                    ShardAnswer::Hold(HoldAnswer::Live(hold)) if hold.user == user => {}
-                    ShardAnswer::Hold(HoldAnswer::Gone) if self.ended.contains(&id) => {}
+                match replica.ask(GetHold(id))? {
+                    HoldAnswer::Live(hold) if hold.user == user => {}
+                    HoldAnswer::Gone if self.ended.contains(&id) => {}
                     answer => {
                         return Err(said(format!(
                             "{id} was acknowledged and never ended, but the replica returns {answer:?}"
@@ -301,19 +302,20 @@ impl Checker for Durability {
                 }
             }
             for (&id, &user) in self.orders.iter().filter(|(id, _)| id.group() == *group) {
-                self.check_order(id, user, &replica.ask(&ShardQuery::Order(id))?).map_err(said)?;
+                let stored = replica.ask(GetOrder(id, order_part::View))?;
+                self.check_order(id, user, stored.as_deref()).map_err(said)?;
             }
             for (&(showtime, number), &user) in self.tickets.iter().filter(|((id, _), _)| id.group() == *group) {
-                match replica.ask(&ShardQuery::Ticket { showtime, number })? {
-                    ShardAnswer::Ticket(Some(ticket)) if ticket.user == user => {}
+                match replica.ask(GetTicket { showtime, number })? {
+                    Some(ticket) if ticket.user == user => {}
                     answer => return Err(said(format!("ticket {number} of {user} is lost: {answer:?}"))),
                 }
             }
             let waiting =
                 self.waiting.iter().filter(|(id, _)| id.group() == *group && !self.ended_waiting.contains(id));
             for (&id, &user) in waiting {
-                match replica.ask(&ShardQuery::Waitlist(id))? {
-                    ShardAnswer::Waitlist(Some(view)) if view.user == user => {}
+                match replica.ask(GetWaitlist(id))? {
+                    Some(view) if view.user == user => {}
                     answer => {
                         return Err(said(format!(
                             "{id} of {user} was acknowledged and never ended, but the replica returns {answer:?}"
@@ -324,7 +326,7 @@ impl Checker for Durability {
             let blocked =
                 self.blocked.difference(&self.released).filter(|(id, seat)| !self.may_change(*id, Some(*seat)));
             for &(showtime, seat) in blocked.filter(|(id, _)| id.group() == *group) {
-                let ShardAnswer::Seats(Some(seats)) = replica.ask(&ShardQuery::Seats(showtime))? else {
+                let Some(seats) = replica.ask(GetSeats(showtime))? else {
                     return Err(said(format!("{showtime} is lost")));
                 };
                 if seats.states.get(seat.0 as usize) != Some(&BLOCKED) {
@@ -336,8 +338,8 @@ impl Checker for Durability {
             }
             let sales = self.sales.iter().filter(|(id, _)| !self.may_change(**id, None));
             for (&showtime, sale) in sales.filter(|(id, _)| id.group() == *group) {
-                match replica.ask(&ShardQuery::Showtime(showtime))? {
-                    ShardAnswer::Showtime(Some(view)) if view.sale == *sale => {}
+                match replica.ask(GetShowtime(showtime))? {
+                    Some(view) if view.sale == *sale => {}
                     answer => {
                         return Err(said(format!(
                             "{showtime} should have the sale settings {sale:?}, but the replica returns {answer:?}"
@@ -365,7 +367,8 @@ mod tests {
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
-        BlockSeats, JoinQueue, JoinWaitlist, LeaveWaitlist, Method, OrganisationId, SalePatch, UnblockSeats, UpdateSale,
+        BlockSeats, JoinQueue, JoinWaitlist, LeaveWaitlist, Method, OrganisationId, SalePatch, ShardAnswer, ShardQuery,
+        UnblockSeats, UpdateSale,
     };
 
     const ANN: UserId = UserId(7);
@@ -397,16 +400,17 @@ mod tests {
         let observations = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
         checker.observe(&joined(observations)).expect("the unmodified history is valid");
         let id = OrderId::new(stage.group(), 1);
-        let placed = stage.replicas(&[1])[&(1, stage.group())].ask(&ShardQuery::Order(id)).expect("the query succeeds");
+        let placed =
+            stage.replicas(&[1])[&(1, stage.group())].ask(GetOrder(id, order_part::View)).expect("the query succeeds");
         checker.observe(&stage.pay(1, 5, 2_500)).expect("the unmodified history is valid");
         checker
             .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
             .expect("the order is intact");
-        let ShardAnswer::Order(Some(mut order)) = placed else { unreachable!("it was placed") };
-        checker.check_order(id, ANN, &ShardAnswer::Order(None)).expect_err("a lost order must fail");
-        checker.check_order(id, ANN, &ShardAnswer::Order(Some(order.clone()))).expect_err("the order must complete");
+        let mut order = placed.expect("the order was placed");
+        checker.check_order(id, ANN, None).expect_err("a lost order must fail");
+        checker.check_order(id, ANN, Some(&order)).expect_err("the order must complete");
         order.state = OrderState::Completed;
-        checker.check_order(id, ANN, &ShardAnswer::Order(Some(order))).expect_err("a lost payment must fail");
+        checker.check_order(id, ANN, Some(&order)).expect_err("a lost payment must fail");
     }
 
     #[test]
@@ -453,7 +457,7 @@ mod tests {
         let before = stage.open();
         checker.observe(&before).expect("the unmodified history is valid");
         let request = |stage: &Stage, query: &ShardQuery| {
-            stage.replicas(&[1])[&(1, stage.group())].ask(query).expect("the query succeeds")
+            stage.replicas(&[1])[&(1, stage.group())].query(query).expect("the query succeeds")
         };
         let free = request(&stage, &ShardQuery::Seats(showtime));
         let block = BlockSeats { showtime, seats: seats.clone(), reason, channel: None };

@@ -9,8 +9,8 @@ use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    AreaId, CounterPayment, Event, EventRecord, GroupId, HoldId, OrderId, Places, SeatId, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeId, Timestamp, UserId,
+    AreaId, CounterPayment, Event, EventRecord, GetSeats, GetShowtime, GroupId, HoldId, OrderId, Places, SeatId,
+    ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -437,8 +437,7 @@ impl Checker for Inventory {
             let replicas = last.replicas.iter().filter(|((_, group), _)| *group == showtime.group());
             for ((node, _), replica) in replicas {
                 let said = |what: String| format!("{showtime} on node {node}: {what}");
-                let answer = replica.ask(&ShardQuery::Seats(showtime))?;
-                let ShardAnswer::Seats(Some(view)) = answer else {
+                let Some(view) = replica.ask(GetSeats(showtime))? else {
                     return Err(said("the showtime is missing".to_owned()));
                 };
                 let states: Vec<u8> = venue.seats.iter().map(|seat| seat.byte()).collect();
@@ -450,7 +449,7 @@ impl Checker for Inventory {
                 if !areas.eq(venue.areas.iter().map(|area| (area.capacity, area.held, area.sold))) {
                     return Err(said(format!("the area counts are {:?}, expected {:?}", view.areas, venue.areas)));
                 }
-                let ShardAnswer::Showtime(Some(view)) = replica.ask(&ShardQuery::Showtime(showtime))? else {
+                let Some(view) = replica.ask(GetShowtime(showtime))? else {
                     return Err(said("the showtime is missing".to_owned()));
                 };
                 let counts = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u32 {

@@ -3,12 +3,13 @@
 
 use super::{Checker, Observation, taken_back};
 use crate::history::Ask;
+use crate::order_query::GetOrder;
 use crate::visits::{Event, HoldSeen, HttpAction, OrderSeen, PaymentStatus, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::OrderState as Seen;
 use vestibule_engine::{
-    Event as Fact, HoldAnswer, HoldId, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, ShardAnswer,
-    ShardQuery, ShowtimeId, UserId,
+    Event as Fact, GetHold, HoldAnswer, HoldId, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome,
+    ShowtimeId, UserId, order_part,
 };
 
 /// Checks that holds, orders and payments acknowledged over HTTP are durable.
@@ -75,9 +76,9 @@ impl Kept {
         Ok(())
     }
 
-    fn check_order(&self, seen: &OrderSeen, user: Option<UserId>, answer: &ShardAnswer) -> Result<(), String> {
+    fn check_order(&self, seen: &OrderSeen, user: Option<UserId>, stored: Option<&OrderView>) -> Result<(), String> {
         let id = seen.order;
-        let ShardAnswer::Order(Some(order)) = answer else { return Err(format!("{id} is lost")) };
+        let Some(order) = stored else { return Err(format!("{id} is lost")) };
         if Some(order.user) != user || order.hold != seen.hold || order.total.amount != seen.total {
             return Err(format!("{id} is stored as {order:?}, but {user:?} received {seen:?}"));
         }
@@ -162,14 +163,14 @@ impl Checker for Kept {
         for ((node, group), replica) in &last.replicas {
             let said = |what: String| format!("node {node}: {what}");
             for (&id, (seen, user)) in self.holds.iter().filter(|(id, _)| id.group() == *group) {
-                match replica.ask(&ShardQuery::Hold(id))? {
-                    ShardAnswer::Hold(HoldAnswer::Live(hold)) => {
+                match replica.ask(GetHold(id))? {
+                    HoldAnswer::Live(hold) => {
                         if Some(hold.user) != *user || !hold.places.seats.iter().copied().eq(seen.seats.iter().copied())
                         {
                             return Err(said(format!("{id} is held as {hold:?}, but {user:?} received {seen:?}")));
                         }
                     }
-                    ShardAnswer::Hold(HoldAnswer::Gone) if self.ended.contains(&id) => {}
+                    HoldAnswer::Gone if self.ended.contains(&id) => {}
                     answer => {
                         return Err(said(format!(
                             "the replica reports {id} as {answer:?}, but the hold should be live or have a recorded end"
@@ -178,8 +179,8 @@ impl Checker for Kept {
                 }
             }
             for (&id, (seen, user)) in self.orders.iter().filter(|(id, _)| id.group() == *group) {
-                let answer = replica.ask(&ShardQuery::Order(id))?;
-                self.check_order(seen, *user, &answer).map_err(said)?;
+                let stored = replica.ask(GetOrder(id, order_part::View))?;
+                self.check_order(seen, *user, stored.as_deref()).map_err(said)?;
             }
         }
         Ok(())

@@ -23,8 +23,8 @@ use crate::player::{CommandResult, Played};
 use room::{BuyerActivity, Reports};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, GroupId, HoldId, Method, Outcome, Places, QueueState, Refusal, Sale, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, UserId,
+    Event, EventRecord, GetShowtime, GetTicket, GroupId, HoldId, Method, Outcome, Places, QueueState, Refusal, Sale,
+    ShardCommand, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, UserId,
 };
 
 struct Ticket {
@@ -536,7 +536,7 @@ impl Checker for Lines {
         for (&showtime, line) in &self.lines {
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
                 let said = |what: String| format!("{showtime} on node {node}: {what}");
-                let ShardAnswer::Showtime(Some(view)) = replica.ask(&ShardQuery::Showtime(showtime))? else {
+                let Some(view) = replica.ask(GetShowtime(showtime))? else {
                     return Err(said("the showtime is missing".to_owned()));
                 };
                 let joined = line.tickets.len() as u64;
@@ -555,8 +555,8 @@ impl Checker for Lines {
                     )));
                 }
                 for (ticket, number) in line.tickets.iter().zip(1..) {
-                    let query = ShardQuery::Ticket { showtime, number: TicketNumber(number) };
-                    let ShardAnswer::Ticket(Some(view)) = replica.ask(&query)? else {
+                    let query = GetTicket { showtime, number: TicketNumber(number) };
+                    let Some(view) = replica.ask(query)? else {
                         return Err(said(format!("ticket {number} is missing")));
                     };
                     let place = view.place.unwrap_or_else(|| line.place(number));

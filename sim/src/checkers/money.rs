@@ -10,11 +10,12 @@ use super::price_list::{Line, Lines, PriceList, spread, total_of};
 use super::replica::Replica;
 use super::{Checker, Observation, accepted_command, ordered_hold, taken_back};
 use crate::history::Ask;
+use crate::order_query::GetOrder;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    CounterPayment, Currency, Event, ExchangeSeats, GroupId, LineId, LineState, Money, OrderId, PaymentId, Places,
-    Rules, Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
+    CounterPayment, Currency, Event, ExchangeSeats, GetSalesBreakdown, GroupId, LineId, LineState, Money, OrderId,
+    PaymentId, Places, Rules, Settlement, ShardCommand, ShowtimeId, TicketSelection, order_part,
 };
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -129,7 +130,7 @@ impl MoneyAtRest {
 
     /// Checks a replica's lines of an order that has its own line prices. Returns their sum.
     fn check_lines(&self, id: OrderId, replica: &dyn Replica) -> Result<i64, String> {
-        let ShardAnswer::OrderLines(Some(all)) = replica.ask(&ShardQuery::OrderLines(id))? else {
+        let Some(all) = replica.ask(GetOrder(id, order_part::Lines))? else {
             return Err(format!("{id} has no lines"));
         };
         let stored = all.lines.iter().filter(|it| it.state != LineState::Void).map(|it| {
@@ -147,10 +148,8 @@ impl MoneyAtRest {
     fn check_breakdown(&self, showtime: ShowtimeId, replica: &dyn Replica) -> Result<(), String> {
         let orders = self.orders.values().filter(|order| order.showtime == showtime);
         let sold: i64 = orders.filter_map(|order| order.accounts.get(&order.currency)).map(|it| it.sold).sum();
-        match replica.ask(&ShardQuery::SalesBreakdown(showtime))? {
-            ShardAnswer::SalesBreakdown(Some(it)) if it.by_type.values().map(|it| it.revenue).sum::<i64>() == sold => {
-                Ok(())
-            }
+        match replica.ask(GetSalesBreakdown(showtime))? {
+            Some(it) if it.by_type.values().map(|it| it.revenue).sum::<i64>() == sold => Ok(()),
             answer => Err(format!("{showtime} has sold tickets for {sold}, but reports {answer:?}")),
         }
     }
@@ -336,10 +335,11 @@ impl Checker for MoneyAtRest {
                     return Err(format!("{id} still has sold seats, although its showtime was canceled"));
                 }
                 // A refund that bounced stays due until staff pay it.
-                let is_left_to_staff = last.replicas.iter().any(|((_, group), replica)| {
-                    *group == id.group()
-                        && matches!(replica.ask(&ShardQuery::Money(*id)), Ok(ShardAnswer::Money(Some(view))) if super::is_left_to_staff(&view))
-                });
+                let mut is_left_to_staff = false;
+                for (_, replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
+                    let payments = replica.ask(GetOrder(*id, order_part::Payments))?;
+                    is_left_to_staff |= payments.is_some_and(|view| super::is_left_to_staff(&view));
+                }
                 let kept = account.captured - account.refunded - account.due;
                 if (account.due != 0 && !is_left_to_staff) || kept != account.sold - account.spared {
                     return Err(format!("{id} is unsettled at the end of the run: {account:?} in {currency:?}"));
@@ -349,7 +349,7 @@ impl Checker for MoneyAtRest {
         for (&id, order) in &self.orders {
             let account = order.accounts.get(&order.currency).copied().unwrap_or_default();
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
-                let ShardAnswer::Order(Some(view)) = replica.ask(&ShardQuery::Order(id))? else {
+                let Some(view) = replica.ask(GetOrder(id, order_part::View))? else {
                     return Err(format!("node {node} is missing {id}"));
                 };
                 let sold = match order.lines.is_empty() {
@@ -383,7 +383,7 @@ mod tests {
     use super::super::stage::{Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
-    use vestibule_engine::{AreaId, PaymentOutcome, RecordRefund, RefundOrder, SeatId, UserId};
+    use vestibule_engine::{AreaId, PaymentOutcome, RecordRefund, RefundOrder, SeatId, ShardAnswer, UserId};
 
     const ANN: UserId = UserId(7);
 
@@ -530,7 +530,7 @@ mod tests {
         checker.observe(&observation).expect("a refund may be due during the run");
         let mut last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect_err("a replica with an extra refund must fail");
-        let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
+        let lost = StubReplica { answer: Some(ShardAnswer::OrderRecords(Vec::new())), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));
         checker.finish(&last).expect_err("a lost order must fail");
     }

@@ -7,7 +7,7 @@ use super::{Checker, Observation, accepted_command, applied_changes};
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, OrderId, PassTerms, PassTransferState, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange,
+    Event, EventRecord, GetPublicStatus, OrderId, PassTerms, PassTransferState, ShardCommand, ShowtimeChange,
     ShowtimeId, Timestamp, TransferPolicy,
 };
 
@@ -98,8 +98,9 @@ impl Checker for PassTermsKept {
                 return Err(format!("{order} was never told that its codes have appeared"));
             }
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
-                let answer = replica.ask(&ShardQuery::PublicStatus(*id, Timestamp(0)))?;
-                let ShardAnswer::PublicStatus(Some(status)) = answer else { return Err(format!("{id} is missing")) };
+                let Some(status) = replica.ask(GetPublicStatus(*id, Timestamp(0)))? else {
+                    return Err(format!("{id} is missing"));
+                };
                 if status.sale.pass_rules.withholds_codes == date.is_due {
                     return Err(format!("node {node} has {:?} for {id}", status.sale.pass_rules));
                 }

@@ -4,11 +4,12 @@
 
 use super::{Checker, Observation, taken_back};
 use crate::history::Ask;
+use crate::order_query::GetOrder;
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     CheckIn, Event, LineId, OrderId, Outcome, PassTransferState, RefundPasses, ReturnPasses, Scan, ScanAction,
-    ScanVerdict, ShardAnswer, ShardCommand, ShardQuery,
+    ScanVerdict, ShardCommand, order_part,
 };
 
 #[derive(Debug, Default)]
@@ -191,7 +192,7 @@ impl Checker for Passes {
     fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             for (&(order, line_id), pass) in self.passes.iter().filter(|((order, _), _)| order.group() == *group) {
-                let ShardAnswer::OrderLines(Some(all)) = replica.ask(&ShardQuery::OrderLines(order))? else {
+                let Some(all) = replica.ask(GetOrder(order, order_part::Lines))? else {
                     return Err(format!("node {node}: {order} has no lines"));
                 };
                 let stored = all.lines.iter().find(|line| line.line_id == line_id);

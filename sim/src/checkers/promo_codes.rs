@@ -7,8 +7,8 @@ use crate::history::{Answer, Ask, Happening};
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, HoldId, OrderId, OrderState, Outcome, PricingRefusal, PromoEffect, Refusal, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId,
+    Event, EventRecord, GetPromoCodes, HoldId, OrderId, OrderState, Outcome, PricingRefusal, PromoEffect, Refusal,
+    ShardCommand, ShowtimeId,
 };
 
 type Code = (ShowtimeId, String);
@@ -150,12 +150,9 @@ impl Checker for PromoCodes {
         for (showtime, promo) in self.prices.codes() {
             let (uses, _) = self.usage(&(showtime, promo.code.clone()));
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
-                match replica.ask(&ShardQuery::PromoCodes(showtime))? {
-                    ShardAnswer::PromoCodes(all)
-                        if all.iter().any(|it| it.promo == *promo && it.uses as usize == uses) => {}
-                    answer => {
-                        return Err(format!("node {node}: the log has {uses} uses of {promo:?}, but not {answer:?}"));
-                    }
+                let codes = replica.ask(GetPromoCodes(showtime))?;
+                if !codes.iter().any(|it| it.promo == *promo && it.uses as usize == uses) {
+                    return Err(format!("node {node}: the log has {uses} uses of {promo:?}, but not {codes:?}"));
                 }
             }
         }

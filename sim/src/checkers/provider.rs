@@ -6,11 +6,12 @@
 use super::{Checker, Observation};
 use crate::history::{Ask, Happening};
 use crate::names::PROVIDER;
+use crate::order_query::GetOrder;
 use crate::visits::{self, Charged, PaymentStatus, Refunded, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     Currency, Event as Fact, Money, OrderId, OrderState, PaymentId, PaymentOutcome, RecordPayment, RecordTransfer,
-    RequestId, ShardAnswer, ShardCommand, ShardQuery,
+    RequestId, ShardCommand, order_part,
 };
 
 /// Checks that the payment provider and the log agree on every charge and refund.
@@ -238,18 +239,18 @@ impl Checker for Provider {
         for (&(id, currency), &taken) in &taken {
             let kept = all_kept[&(id, currency)];
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
-                let ShardAnswer::Order(Some(order)) = replica.ask(&ShardQuery::Order(id))? else {
+                let Some((order, payments)) = replica.ask(GetOrder(id, (order_part::View, order_part::Payments)))?
+                else {
                     return Err(format!("node {node} is missing {id}, for which the provider charged {taken}"));
                 };
                 let said =
                     |what: &str| Err(format!("node {node}: {id} {what}; the provider charged {taken}: {order:?}"));
                 // A refund that bounced stays due until staff pay it.
-                let for_staff = match replica.ask(&ShardQuery::Money(id)) {
-                    Ok(ShardAnswer::Money(Some(view))) if super::is_left_to_staff(&view) => {
-                        let foreign = order.foreign.iter().find(|it| it.captured.currency == currency);
-                        foreign.map_or(order.refund_due.amount, |it| it.captured.amount - it.refunded.amount)
-                    }
-                    _ => 0,
+                let for_staff = if super::is_left_to_staff(&payments) {
+                    let foreign = order.foreign.iter().find(|it| it.captured.currency == currency);
+                    foreign.map_or(order.refund_due.amount, |it| it.captured.amount - it.refunded.amount)
+                } else {
+                    0
                 };
                 if currency != order.total.currency {
                     if kept != for_staff {
@@ -284,7 +285,7 @@ mod tests {
     use std::rc::Rc;
     use std::sync::Arc;
     use vestibule_client::OrderState as Seen;
-    use vestibule_engine::{HoldId, RecordRefund, RefundOrder, SeatId, UserId};
+    use vestibule_engine::{HoldId, OrderRecord, RecordRefund, RecordValue, RefundOrder, SeatId, ShardAnswer, UserId};
 
     const ANN: UserId = UserId(7);
 
@@ -482,12 +483,16 @@ mod tests {
             .try_for_each(|observation| checker.observe(observation))
             .expect("the unmodified history is valid");
         checker.finish(&last).expect("the unmodified order is valid");
-        let query = ShardQuery::Order(OrderId::new(stage.group(), 1));
-        let known = last.replicas[&(1, stage.group())].ask(&query).expect("the order exists");
+        let id = OrderId::new(stage.group(), 1);
+        let query = GetOrder(id, (order_part::View, order_part::Payments));
+        let known =
+            last.replicas[&(1, stage.group())].ask(query).expect("the query succeeds").expect("the order exists");
         let mut show = |change: fn(&mut vestibule_engine::OrderView)| {
-            let ShardAnswer::Order(Some(mut order)) = known.clone() else { panic!("it is an order") };
+            let (mut order, payments) = known.clone();
             change(&mut order);
-            let puppet = StubReplica { answer: Some(ShardAnswer::Order(Some(order))), ..StubReplica::default() };
+            let values = vec![RecordValue::View(order), RecordValue::Payments(payments)];
+            let answer = ShardAnswer::OrderRecords(vec![OrderRecord { order: id, values }]);
+            let puppet = StubReplica { answer: Some(answer), ..StubReplica::default() };
             last.replicas.insert((1, stage.group()), Rc::new(puppet));
             checker.finish(&last)
         };
@@ -496,7 +501,7 @@ mod tests {
         show(|order| order.refunded.amount = 2_500).expect_err("a completed order must not be fully refunded");
         show(|order| order.refunded.amount = 2_501).expect_err("a refund must not exceed the charge");
         show(|_| {}).expect("the unmodified order is valid");
-        let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
+        let lost = StubReplica { answer: Some(ShardAnswer::OrderRecords(Vec::new())), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));
         checker.finish(&last).expect_err("a lost order must fail");
         let order = OrderId::new(stage.group(), 1);

@@ -218,7 +218,7 @@ mod tests {
             .expect("the first entries are valid");
         let opened = stage.open();
         let index = opened.applied.last().expect("opening a sale applies entries").position.index;
-        let before = stage.replicas(&[1])[&(1, stage.group())].ask(&query).expect("the query succeeds");
+        let before = stage.replicas(&[1])[&(1, stage.group())].query(&query).expect("the query succeeds");
         checker.observe(&opened).expect("the unmodified history is valid");
         checker.observe(&stage.hold(UserId(7), &[SeatId(4)])).expect("the unmodified history is valid");
         let mut read = |index: u64| {

@@ -4,10 +4,11 @@
 use super::replica::Replica;
 use super::{Checker, Observation, accepted_command};
 use crate::history::{Answer, Happening};
+use crate::order_query::GetOrder;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     Event, GroupId, OrderId, OrderReceipts, OrderView, ReceiptKind, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    TaxRate, TaxReceipt,
+    TaxRate, TaxReceipt, order_part,
 };
 
 /// Checks the numbers and the sums of receipts and credit notes.
@@ -28,9 +29,11 @@ pub(crate) fn stored(replica: &dyn Replica, group: GroupId) -> Result<Vec<(Order
     let mut all = Vec::new();
     loop {
         let id = OrderId::new(group, all.len() as u64 + 1);
-        match (replica.ask(&ShardQuery::Order(id))?, replica.ask(&ShardQuery::OrderReceipts(id))?) {
-            (ShardAnswer::Order(Some(order)), ShardAnswer::OrderReceipts(Some(it))) => all.push((*order, *it)),
-            _ => return Ok(all),
+        let Some(order) = replica.ask(GetOrder(id, order_part::View))? else { return Ok(all) };
+        // `GetOrderReceipts` would turn an unknown order into one without documents.
+        match replica.query(&ShardQuery::OrderReceipts(id))? {
+            ShardAnswer::OrderReceipts(Some(documents)) => all.push((*order, *documents)),
+            other => return Err(format!("the receipts of {id} are {other:?}")),
         }
     }
 }

@@ -5,7 +5,7 @@ use std::fmt;
 use std::rc::Rc;
 use std::sync::Arc;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventRecord, GroupId, Sequence, ShardAnswer, ShardQuery, codec,
+    DirectoryAnswer, DirectoryQuery, EventRecord, GroupId, Sequence, ShardAnswer, ShardQuery, TypedQuery, codec,
 };
 use vestibule_raft::node::Node;
 use vestibule_raft::state::GroupState;
@@ -13,8 +13,8 @@ use vestibule_raft::wal::{EntryBody, LogPosition, WalGroup};
 
 /// Read access to a replica, for checkers.
 pub trait Replica {
-    /// Runs a shard query.
-    fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String>;
+    /// Runs a shard query and returns the whole answer. Checkers use `ask`, which knows the answer's type.
+    fn query(&self, query: &ShardQuery) -> Result<ShardAnswer, String>;
     /// Whether a directory query finds its record.
     fn ask_directory(&self, query: &DirectoryQuery) -> Result<bool, String>;
     /// Runs the state machine's audit.
@@ -25,6 +25,13 @@ pub trait Replica {
     fn events(&self, from: Sequence) -> Result<Vec<EventRecord>, Sequence>;
     /// The available log entries in `from..to`. Returns `Err` if the log cannot be read.
     fn log(&self, from: u64, to: u64) -> Result<Vec<(LogPosition, EntryBody)>, String>;
+}
+
+impl dyn Replica + '_ {
+    /// Runs a shard query, and returns the answer in the type that the query names. Any other answer is an error.
+    pub fn ask<Q: TypedQuery<Wire = ShardQuery>>(&self, query: Q) -> Result<Q::Answer, String> {
+        Q::unpack(self.query(&query.into_wire())?).map_err(|error| error.to_string())
+    }
 }
 
 impl fmt::Debug for dyn Replica {
@@ -48,7 +55,7 @@ impl Running {
 }
 
 impl Replica for Running {
-    fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
+    fn query(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
         let (answer, _) = self.state.query(&codec::encode(query))?;
         codec::decode(&answer).map_err(|error| error.to_string())
     }

@@ -6,10 +6,7 @@ use crate::history::{Answer, Ask, Happening};
 use crate::moment::Moment;
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_engine::{
-    AccountChange, IdentityAnswer, IdentityCommand, IdentityQuery, NewSession, Outcome, ShardAnswer, ShardCommand,
-    ShardQuery, UserId,
-};
+use vestibule_engine::{AccountChange, GetAccount, IdentityCommand, NewSession, Outcome, ShardCommand, UserId};
 
 /// Checks that an acknowledged session is never lost or duplicated, and an ended session never returns.
 #[derive(Default)]
@@ -97,12 +94,9 @@ impl Checker for Sessions {
         for (&user, sessions) in &self.accounts {
             let wanted: Vec<_> = sessions.iter().filter_map(|(id, token)| Some((*id, (*token)?))).collect();
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| Some(*group) == user.home()) {
-                let mut found = match replica.ask(&ShardQuery::Identity(IdentityQuery::Account(user)))? {
-                    ShardAnswer::Identity(IdentityAnswer::Account(Some(account))) => {
-                        account.sessions.iter().map(|session| (session.id, session.secret)).collect()
-                    }
-                    _ => Vec::new(),
-                };
+                let account = replica.ask(GetAccount(user))?;
+                let stored = account.iter().flat_map(|account| &account.sessions);
+                let mut found: Vec<_> = stored.map(|session| (session.id, session.secret)).collect();
                 found.sort_unstable();
                 if found != wanted {
                     return Err(format!("node {node} has the sessions {found:?} of {user}, not {wanted:?}"));

@@ -297,7 +297,7 @@ pub(super) fn visit_of(visit: Visit, said: Said) -> [Event; 2] {
 struct CorrectReplica(Rc<RefCell<Shard>>);
 
 impl Replica for CorrectReplica {
-    fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
+    fn query(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
         Ok(self.0.borrow().query(query))
     }
 
@@ -339,7 +339,7 @@ impl Default for StubReplica {
 }
 
 impl Replica for StubReplica {
-    fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
+    fn query(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
         self.answer.clone().ok_or_else(|| format!("the stub replica has no answer for {query:?}"))
     }
 

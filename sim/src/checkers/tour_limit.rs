@@ -8,8 +8,8 @@ use super::{Checker, Observation, accepted_command};
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, IdentityCommand, OrderId, Outcome, Places, SeatId, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, TourChange, TourId, TourLimit, UserId,
+    Event, EventRecord, GetBuyer, IdentityCommand, OrderId, Outcome, Places, SeatId, ShardCommand, ShowtimeId,
+    TourChange, TourId, TourLimit, UserId,
 };
 
 #[derive(Default)]
@@ -126,9 +126,9 @@ impl Checker for TourLimits {
         for (id, tour) in &self.tours {
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
                 for &user in &tour.users {
-                    let answer = replica.ask(&ShardQuery::Buyer { showtime: id.first_round(), user })?;
+                    let answer = replica.ask(GetBuyer { showtime: id.first_round(), user })?;
                     let taken = tour.taken_by(user);
-                    if !matches!(&answer, ShardAnswer::Buyer(Some(buyer)) if buyer.taken == taken) {
+                    if !matches!(&answer, Some(buyer) if buyer.taken == taken) {
                         return Err(format!("{user} has {taken} seats in {id}, but node {node} answers {answer:?}"));
                     }
                 }

@@ -6,8 +6,8 @@ use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Event, EventRecord, HoldId, JoinWaitlist, OfferId, OrderId, Outcome, Places, Sale, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeId, UserId,
+    Event, EventRecord, GetWaitlist, HoldId, JoinWaitlist, OfferId, OrderId, Outcome, Places, Sale, ShardCommand,
+    ShowtimeId, UserId,
 };
 
 struct Entry {
@@ -226,8 +226,8 @@ impl Checker for Waitlist {
     fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             for (&id, entry) in self.entries.iter().filter(|(id, _)| id.group() == *group) {
-                match replica.ask(&ShardQuery::Waitlist(id))? {
-                    ShardAnswer::Waitlist(Some(view))
+                match replica.ask(GetWaitlist(id))? {
+                    Some(view)
                         if (view.showtime, view.user, view.hold) == (entry.showtime, entry.user, entry.offered) => {}
                     answer => {
                         return Err(format!(
@@ -238,7 +238,7 @@ impl Checker for Waitlist {
                 }
             }
             for &id in self.gone.keys().filter(|id| id.group() == *group) {
-                if !matches!(replica.ask(&ShardQuery::Waitlist(id))?, ShardAnswer::Waitlist(None)) {
+                if replica.ask(GetWaitlist(id))?.is_some() {
                     return Err(format!("node {node}: {id} is still on the waitlist after being removed"));
                 }
             }
@@ -252,7 +252,7 @@ mod tests {
     use super::super::stage::{PRICE, Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
-    use vestibule_engine::{HoldId, LeaveWaitlist, Method, ReleaseHold, SalePatch, SeatId, UpdateSale};
+    use vestibule_engine::{HoldId, LeaveWaitlist, Method, ReleaseHold, SalePatch, SeatId, ShardAnswer, UpdateSale};
 
     const ANN: UserId = UserId(7);
 

@@ -3,6 +3,7 @@
 use super::buyers::Order;
 use super::cluster::Cluster;
 use crate::dice::Dice;
+use crate::order_query::GetOrder;
 use crate::restore::{Outcome, take_backup};
 use futures::FutureExt;
 use std::cell::{Cell, RefCell};
@@ -11,7 +12,7 @@ use std::io::Cursor;
 use std::rc::Rc;
 use std::time::Duration;
 use tokio::time::sleep;
-use vestibule_engine::{GroupId, OrderState, Shard, ShardAnswer, ShardQuery, StateMachine, Timestamp};
+use vestibule_engine::{GroupId, OrderState, Shard, StateMachine, Timestamp, order_part};
 use vestibule_raft::data::backup::{
     self, Archive, BackupHead, BackupReader, BackupWriter, CheckDepth, CheckError, Part, ReplayTarget, Replayed,
     Shipper, ShipperStore, Verified, best_replay,
@@ -79,10 +80,9 @@ pub(super) struct Recovery {
 impl Recovery {
     pub(super) fn is_paid(&self, order: &Order) -> Outcome<bool> {
         let id = order.id()?;
-        let answer = self.shards.get(&id.group()).map(|shard| shard.query(&ShardQuery::Order(id)));
-        Ok(
-            matches!(answer, Some(ShardAnswer::Order(Some(it))) if it.state == OrderState::Completed && it.email == order.email),
-        )
+        let Some(shard) = self.shards.get(&id.group()) else { return Ok(false) };
+        let stored = shard.ask(GetOrder(id, order_part::View))?;
+        Ok(stored.is_some_and(|it| it.state == OrderState::Completed && it.email == order.email))
     }
 }
 

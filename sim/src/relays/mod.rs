@@ -28,7 +28,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::sync::Notify;
 use vestibule_cluster::GrpcCluster;
-use vestibule_engine::{GroupId, Outcome, ShardAnswer, ShardCommand, ShardQuery, SinkView};
+use vestibule_engine::{GetSinks, GroupId, Outcome, ShardCommand, SinkView};
 use vestibule_relay::Relay;
 
 /// How long a lane may fail before it is dead-lettered.
@@ -227,12 +227,13 @@ impl Relays {
     /// Whether every event of every shard is acknowledged and no dead letters remain.
     pub(crate) fn are_done(&self, plant: &Plant, groups: u32) -> bool {
         let is_done = |sink: &SinkView| sink.waits_since.is_none() && sink.parked == 0;
-        let query = ShardQuery::Sinks(Some(SINK.to_owned()));
+        let query = GetSinks(Some(SINK.to_owned()));
         let is_served = |group| {
             let nodes = plant.members().into_iter().filter_map(|id| plant.machines[&id].node());
-            nodes.filter_map(|node| Running::of(&node, GroupId(group))).all(
-                |replica| matches!(replica.ask(&query), Ok(ShardAnswer::Sinks(view)) if view.sinks.iter().any(is_done)),
-            )
+            nodes.filter_map(|node| Running::of(&node, GroupId(group))).all(|replica| {
+                let view = replica.ask(query.clone()).expect("a running replica answers the query for its sinks");
+                view.sinks.iter().any(is_done)
+            })
         };
         (1..=groups).all(is_served)
     }

@@ -3,11 +3,12 @@
 
 use super::{Outcome, TIMEOUT};
 use crate::checkers::receipts::{check_documents, check_series};
+use crate::order_query::GetOrder;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    Envelope, GroupId, Money, OrderId, OrderPart, OrderReceipts, OrderState, OrderView, RefundPart, RequestId, Shard,
-    ShardAnswer, ShardCommand, ShardQuery, TaxReceipt,
+    Envelope, GetPromoCodes, GroupId, Money, OrderId, OrderPart, OrderReceipts, OrderState, OrderView, RefundPart,
+    RequestId, RoutedQuery, Shard, ShardAnswer, ShardCommand, ShardQuery, TaxReceipt, order_part,
 };
 
 /// Returns the first number of the new series. `issued` holds every receipt of the lost cluster.
@@ -51,41 +52,41 @@ async fn check_sold(cluster: &dyn Cluster, orders: &[OrderView]) -> Outcome<()> 
         if let Some(seat) = order.places.seats.iter().find(|&&seat| !seats.insert((order.showtime, seat))) {
             return Err(format!("seat {} of {} is sold twice", seat.0, order.showtime).into());
         }
-        if let ShardAnswer::OrderLines(Some(lines)) =
-            ask(cluster, order.order.group(), ShardQuery::OrderLines(order.order)).await?
-            && let Some(code) = lines.promo_code
-        {
+        let id = order.order;
+        let lines = ask(cluster, GetOrder(id, order_part::Lines)).await?.ok_or_else(|| format!("{id} has no lines"))?;
+        if let Some(code) = lines.promo_code {
             *uses.entry((order.showtime, code)).or_default() += 1;
         }
     }
     for ((showtime, code), count) in uses {
-        let answer = ask(cluster, showtime.group(), ShardQuery::PromoCodes(showtime)).await?;
-        let is_counted = matches!(&answer, ShardAnswer::PromoCodes(codes) if codes.iter().any(|it| {
-            it.promo.code == code && (count..=it.promo.uses_max.unwrap_or(u32::MAX)).contains(&it.uses)
-        }));
+        let codes = ask(cluster, GetPromoCodes(showtime)).await?;
+        let is_counted = codes
+            .iter()
+            .any(|it| it.promo.code == code && (count..=it.promo.uses_max.unwrap_or(u32::MAX)).contains(&it.uses));
         if !is_counted {
-            return Err(format!("{count} completed orders use {code}, but {showtime} has {answer:?}").into());
+            return Err(format!("{count} completed orders use {code}, but {showtime} has {codes:?}").into());
         }
     }
     Ok(())
 }
 
-async fn ask(cluster: &dyn Cluster, group: GroupId, query: ShardQuery) -> Outcome<ShardAnswer> {
-    Ok(cluster.query(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
+async fn ask<Q: RoutedQuery>(cluster: &dyn Cluster, query: Q) -> Outcome<Q::Answer> {
+    Ok(cluster.ask(query, Consistency::Linearizable, TIMEOUT).await?)
 }
 
 async fn orders_of(cluster: &dyn Cluster, group: GroupId) -> Outcome<Vec<OrderView>> {
     let mut orders = Vec::new();
-    while let ShardAnswer::Order(Some(order)) =
-        ask(cluster, group, ShardQuery::Order(OrderId::new(group, orders.len() as u64 + 1))).await?
-    {
+    loop {
+        let id = OrderId::new(group, orders.len() as u64 + 1);
+        let Some(order) = ask(cluster, GetOrder(id, order_part::View)).await? else { return Ok(orders) };
         orders.push(*order);
     }
-    Ok(orders)
 }
 
 async fn documents_of(cluster: &dyn Cluster, order: OrderId) -> Outcome<OrderReceipts> {
-    match ask(cluster, order.group(), ShardQuery::OrderReceipts(order)).await? {
+    // `GetOrderReceipts` would turn an unknown order into one without documents.
+    let query = ShardQuery::OrderReceipts(order);
+    match cluster.query(order.group(), &query, Consistency::Linearizable, TIMEOUT).await?.0 {
         ShardAnswer::OrderReceipts(Some(documents)) => Ok(*documents),
         other => Err(format!("the receipts of {order} are {other:?}").into()),
     }

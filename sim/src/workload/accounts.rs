@@ -9,10 +9,10 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     AccountChange, AccountPreferences, ActivateShowtime, Actor, AddressKey, Admission, ClaimAdmission, CreateShowtime,
-    Credentials, DirectoryCommand, Gate, GroupId, HoldSeats, IdentityCommand, IdentityQuery, JoinQueue, LanguageCode,
-    Method, Millis, NewSession, OpenQueue, Origin, Outcome, PasswordHash, Proof, Purpose, Refusal, Registration, Sale,
-    SaleAudience, ScheduleShowtime, SeatChoice, SeatId, ShardCommand, ShardQuery, ShowtimeId, StaffCommand, TeamChange,
-    Timestamp, UserId,
+    Credentials, DirectoryCommand, Gate, GetAccount, GroupId, HoldSeats, IdentityCommand, InGroup, JoinQueue,
+    LanguageCode, Method, Millis, NewSession, OpenQueue, Origin, Outcome, PasswordHash, Proof, Purpose, Refusal,
+    Registration, Sale, SaleAudience, ScheduleShowtime, SeatChoice, SeatId, ShardCommand, ShowtimeId, StaffCommand,
+    TeamChange, Timestamp, UserId,
 };
 
 /// The invitation codes are the numbers below this. Users pick them at random, so some pick a used code.
@@ -194,7 +194,7 @@ impl Person<'_> {
                 10 => _ = caller.change(user, AccountChange::Refresh { session, used: token - 1, next: 0 }).await?,
                 11 => _ = caller.change(user, AccountChange::SignOut(session)).await?,
                 12 if caller.is_running() => {
-                    caller.client.read(home, ShardQuery::Identity(IdentityQuery::Account(user)), true).await;
+                    caller.client.query(InGroup(home, GetAccount(user)), true).await;
                 }
                 13 if caller.is_running() => {
                     let release = people(IdentityCommand::ReleaseCode(self.showtime, self.code));

@@ -3,11 +3,12 @@
 
 use super::{Client, Shop};
 use crate::dice::Dice;
+use crate::order_query::GetOrder;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use vestibule_engine::{
     CreateOrganisation, DirectoryCommand, GetPaymentsUnderWay, GroupId, InGroup, Money, OrderId, OrderView, PaymentId,
-    PaymentOutcome, RecordRefund, ShardAnswer, ShardCommand, ShardQuery, UserId,
+    PaymentOutcome, RecordRefund, ShardCommand, UserId, order_part,
 };
 
 /// Runs once the buyers have finished.
@@ -63,9 +64,9 @@ pub(super) fn due(order: &OrderView) -> Vec<Money> {
 
 pub(super) async fn order(client: &Client, id: OrderId) -> Option<Box<OrderView>> {
     loop {
-        match client.read(id.group(), ShardQuery::Order(id), true).await {
-            Some(ShardAnswer::Order(order)) => return order,
-            _ => pause().await,
+        match client.query(GetOrder(id, order_part::View), true).await {
+            Some(order) => return order,
+            None => pause().await,
         }
     }
 }
@@ -79,8 +80,8 @@ async fn is_under_way(client: &Client, id: OrderId, payment: PaymentId) -> bool 
 
 /// Whether the order's refund has bounced. No gateway sends it again, so it stays due.
 async fn is_left_to_staff(client: &Client, id: OrderId) -> bool {
-    let answer = client.read(id.group(), ShardQuery::Money(id), true).await;
-    matches!(answer, Some(ShardAnswer::Money(Some(view))) if crate::checkers::is_left_to_staff(&view))
+    let answer = client.query(GetOrder(id, order_part::Payments), true).await;
+    answer.flatten().is_some_and(|view| crate::checkers::is_left_to_staff(&view))
 }
 
 async fn pause() {

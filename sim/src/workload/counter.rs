@@ -5,13 +5,14 @@ use super::buyers::Buyer;
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;
 use crate::options::Options;
+use crate::order_query::GetOrder;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     AreaId, BestSeats, BlockSeats, COUNTER_HOLD_TTL, CounterPayment, Exchange, ExchangeSeats, GetExchangeQuote,
     GetSeats, HoldAtCounter, HoldView, LineState, Money, OrderId, OrderState, OrderView, Outcome, PaymentId,
-    RefundAtCounter, ReleaseHold, SeatChoice, SeatId, SellAtCounter, Settlement, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, Tender, Timestamp, UnblockSeats, UserId, VoidSale,
+    RefundAtCounter, ReleaseHold, SeatChoice, SeatId, SellAtCounter, Settlement, ShardCommand, ShowtimeId, Tender,
+    Timestamp, UnblockSeats, UserId, VoidSale, order_part,
 };
 
 /// Seat states in [`vestibule_engine::SeatsView`].
@@ -176,9 +177,7 @@ impl Buyer {
     /// Exchanges one or two tickets of a completed order, sometimes for a seat that the order had before.
     pub(super) async fn exchange(&mut self, order: &OrderView) -> Option<Box<OrderView>> {
         let id = order.order;
-        let group = order.order.group();
-        let answer = self.client.read(group, ShardQuery::OrderLines(id), true).await;
-        let Some(ShardAnswer::OrderLines(Some(all))) = answer else { return None };
+        let all = self.client.query(GetOrder(id, order_part::Lines), true).await??;
         let (void, valid): (Vec<_>, Vec<_>) = all.lines.iter().partition(|line| line.state == LineState::Void);
         let line_ids = valid.iter().take(self.box_office.within(1..=2) as usize).map(|line| line.line_id).collect();
         let choice = match void.iter().find_map(|line| line.line_id.as_seat()) {

@@ -1,10 +1,11 @@
 //! What buyers and doors do with paid passes: scan, transfer, take back and return them, often at the same time.
 
 use super::buyers::Buyer;
+use crate::order_query::GetOrder;
 use vestibule_engine::{
     AcceptPassTransfer, CancelPassTransfer, LanguageCode, OrderLine, OrderView, Outcome, PassHolder, RecordScans,
-    RefundPasses, ReturnPasses, ReturnTerms, Scan, ScanAction, SetReturnTerms, ShardAnswer, ShardCommand, ShardQuery,
-    Timestamp, TransferPass,
+    RefundPasses, ReturnPasses, ReturnTerms, Scan, ScanAction, SetReturnTerms, ShardCommand, Timestamp, TransferPass,
+    order_part,
 };
 
 impl Buyer {
@@ -12,8 +13,7 @@ impl Buyer {
     pub(super) async fn use_pass(&mut self, order: &OrderView) {
         let id = order.order;
         let group = order.order.group();
-        let Some(ShardAnswer::OrderLines(Some(all))) = self.client.read(group, ShardQuery::OrderLines(id), true).await
-        else {
+        let Some(Some(all)) = self.client.query(GetOrder(id, order_part::Lines), true).await else {
             return;
         };
         let line = self.dice.pick(&all.lines).clone();

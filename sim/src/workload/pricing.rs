@@ -7,10 +7,10 @@ use crate::dice::Dice;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    ApplyChanges, BillingAddress, GetHold, GetPromoCodes, GetQuote, HoldAnswer, HoldView, LineId, Money, OrderId,
-    PlaceOrder, PlacePricedOrder, PromoCode, PromoEffect, PutPromoCode, QuoteRequest, SetBillingAddress, SetTaxTerms,
-    SetTicketTypes, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TaxRate, TaxTerms,
-    TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp, TypeLimits,
+    ApplyChanges, BillingAddress, GetHold, GetOrderReceipts, GetPromoCodes, GetQuote, HoldAnswer, HoldView, LineId,
+    Money, OrderId, PlaceOrder, PlacePricedOrder, PricingOptions, PromoCode, PromoEffect, PutPromoCode, QuoteRequest,
+    SetBillingAddress, SetTaxTerms, SetTicketTypes, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId,
+    TaxRate, TaxTerms, TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp, TypeLimits,
 };
 
 const CONCESSION: TicketTypeId = TicketTypeId(1);
@@ -77,9 +77,17 @@ impl Treasurer {
         Some(())
     }
 
+    /// `None` if no answer came in time, or a lagging replica does not know the showtime yet. `GetPricingOptions` would
+    /// report that showtime as one without ticket types.
+    async fn pricing_options(&self, showtime: ShowtimeId) -> Option<Box<PricingOptions>> {
+        match self.client.read(showtime.group(), ShardQuery::PricingOptions(showtime), false).await? {
+            ShardAnswer::PricingOptions(options) => options,
+            other => panic!("unexpected answer to the query for pricing options: {other:?}"),
+        }
+    }
+
     async fn set_types(&mut self, showtime: ShowtimeId) -> Option<()> {
-        let answer = self.client.read(showtime.group(), ShardQuery::PricingOptions(showtime), false).await;
-        let Some(ShardAnswer::PricingOptions(Some(options))) = answer else { return None };
+        let options = self.pricing_options(showtime).await?;
         let categories = self.categories as i64;
         let plain = |name: &str, audience, price: i64, step: i64| TicketType {
             name: name.to_owned(),
@@ -107,8 +115,7 @@ impl Treasurer {
 
     /// Sets a small quota, which expiries, late payments, exchanges and refunds must keep, or lifts it.
     async fn limit_concessions(&mut self, showtime: ShowtimeId) -> Option<()> {
-        let answer = self.client.read(showtime.group(), ShardQuery::PricingOptions(showtime), false).await;
-        let Some(ShardAnswer::PricingOptions(Some(options))) = answer else { return None };
+        let options = self.pricing_options(showtime).await?;
         let mut types = Vec::from_iter(options.types.into_iter().map(|it| (it, TypeLimits::default())));
         types.first_mut()?.1.quota = self.dice.percent(80).then(|| self.dice.within(1..=6) as u32);
         let changes = vec![ShowtimeChange::LimitedTicketTypes(options.version, types)];
@@ -189,6 +196,6 @@ impl Buyer {
             self.client.shard(order.group(), ShardCommand::SetBillingAddress(request)).await;
         }
         let is_linearizable = self.box_office.percent(50);
-        self.client.read(order.group(), ShardQuery::OrderReceipts(order), is_linearizable).await;
+        self.client.query(GetOrderReceipts(order), is_linearizable).await;
     }
 }

@@ -12,7 +12,7 @@ use std::path::Path;
 use std::time::Duration;
 use vestibule_engine::{
     Directory, GetEventShowtimes, GetOrderRecords, GroupId, LEVEL_SERVED_MIN, OrderId, OrderSelection, Shard,
-    ShardAnswer, ShardQuery, ShowtimeRecord, ShowtimeState, StateMachine, Timestamp, codec, order_part,
+    ShowtimeRecord, ShowtimeState, StateMachine, Timestamp, TypedQuery, codec, order_part,
 };
 use vestibule_raft::checkpoint::Checkpoints;
 use vestibule_raft::data::DataDir;
@@ -96,8 +96,11 @@ impl Killed {
             let (checkpoints, task) = Checkpoints::new(store, node.owner(), Duration::from_secs(1));
             ThreadSpawner.spawn_blocking_task("checkpointer", Box::pin(task)).expect("a thread");
             let state = runtime.block_on(GroupState::open(order.group(), &checkpoints)).expect("a good checkpoint");
-            let (answer, _) = state.query(&codec::encode(&ShardQuery::Order(order))).expect("an answer");
-            assert!(matches!(codec::decode(&answer), Ok(ShardAnswer::Order(None))), "node {id} has stored the order");
+            let query = GetOrderRecords { ids: vec![order], parts: order_part::View::parts() };
+            let (answer, _) = state.query(&codec::encode(&query.into_wire())).expect("an answer");
+            let records =
+                GetOrderRecords::unpack(codec::decode(&answer).expect("a valid answer")).expect("order records");
+            assert!(records.is_empty(), "node {id} has stored the order");
         }
     }
 

@@ -1,13 +1,14 @@
 use super::*;
 use crate::checkers::stage::PRICE;
+use crate::order_query::GetOrder;
 use crate::venue::layout;
 use crate::workload::prices;
 use std::sync::Arc;
 use vestibule_engine::{
-    AreaId, ChangePosition, CounterPayment, CreateShowtime, Envelope, GroupId, HoldAtCounter, HoldId, LEVEL_MAX,
-    Method, OpenQueue, OrderId, OrganisationId, PaymentId, RaiseLevel, RecordScans, Sale, Scan, ScanAction, SeatChoice,
-    SellAtCounter, SetTaxTerms, Shard, ShardCommand, ShowtimeId, StateMachine, TaxRate, TaxTerms, Tender,
-    TicketSelection, Timestamp, UserId,
+    AreaId, ChangePosition, CounterPayment, CreateShowtime, Envelope, GetPasses, GroupId, HoldAtCounter, HoldId,
+    LEVEL_MAX, Method, OpenQueue, OrderId, OrganisationId, PaymentId, RaiseLevel, RecordScans, Sale, Scan, ScanAction,
+    SeatChoice, SellAtCounter, SetTaxTerms, Shard, ShardCommand, ShowtimeId, StateMachine, TaxRate, TaxTerms, Tender,
+    TicketSelection, Timestamp, TypedQuery, UserId, order_part,
 };
 
 const GROUP: GroupId = GroupId(1);
@@ -63,9 +64,7 @@ fn sell_and_scan(shard: &mut Shard, number: u64) {
     };
     apply(shard, ShardCommand::SellAtCounter(Box::new(sale)));
     let order = OrderId::new(GROUP, number);
-    let ShardAnswer::OrderLines(Some(lines)) = shard.query(&ShardQuery::OrderLines(order)) else {
-        panic!("{order} has no lines");
-    };
+    let lines = shard.ask(GetOrder(order, order_part::Lines)).expect("the query succeeds").expect("the order exists");
     let line_id = lines.lines[0].line_id;
     let scan = Scan { order, line_id, generation: None, action: ScanAction::In, nonce: number, offline_at: None };
     apply(
@@ -118,8 +117,9 @@ fn shorter_page_of_a_compressed_shard_is_valid() {
 #[test]
 fn page_that_loses_or_repeats_a_pass_is_invalid() {
     let plain = shard_with_orders();
-    let query = ShardQuery::Passes { showtime: SHOWTIME, from: 0 };
-    let ShardAnswer::Passes(Some(page)) = compressed_shard().query(&query) else { panic!("there are no passes") };
+    let first_page = GetPasses { showtime: SHOWTIME, from: 0 };
+    let query = first_page.clone().into_wire();
+    let page = compressed_shard().ask(first_page).expect("the query succeeds").expect("the showtime exists");
     let next = page.next.expect("the page ends early");
     let is_valid = |page| is_valid_page(&query, &ShardAnswer::Passes(Some(page)), |query| Some(plain.query(query)));
 

@@ -4,10 +4,11 @@
 use super::{Health, time_of};
 use crate::checkers::Observation;
 use crate::checkers::checker::is_left_to_staff;
+use crate::order_query::GetOrder;
 use crate::visits::{Charged, Event};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use vestibule_engine::{GroupId, MoneyUnderWay, OrderId, PaymentOutcome, ShardAnswer, ShardQuery};
+use vestibule_engine::{GetPaymentsUnderWay, GroupId, MoneyUnderWay, OrderId, PaymentOutcome, order_part};
 
 /// The allowed delay. A gateway may still wait 30 seconds for an earlier provider call, and reconciles every four
 /// seconds.
@@ -44,7 +45,7 @@ impl Refunds {
         let Some(since) = self.well_since.filter(|_| observation.at >= self.next) else { return Ok(()) };
         self.next = observation.at + POLL_INTERVAL;
         self.is_done = true;
-        for MoneyUnderWay { order, payment, refund } in under_way(observation) {
+        for MoneyUnderWay { order, payment, refund } in under_way(observation)? {
             let payment = payment.map(|(id, begun)| (id, time_of(begun) + UNKNOWN_PAYMENT_TIMEOUT, "is still pending"));
             let refund = refund.filter(|_| self.charged.contains(&order.order));
             let refund = refund.map(|due| (due.refund, time_of(due.from), "has not been refunded"));
@@ -63,7 +64,7 @@ impl Refunds {
 }
 
 /// The first page of pending payments and refunds from each shard's leader, without the refunds left to staff.
-fn under_way(observation: &Observation) -> impl Iterator<Item = MoneyUnderWay> {
+fn under_way(observation: &Observation) -> Result<Vec<MoneyUnderWay>, String> {
     let leads = |node, group| {
         observation.nodes.get(node).and_then(|seen| seen.groups.get(group)).is_some_and(|it| it.is_leader)
     };
@@ -71,17 +72,21 @@ fn under_way(observation: &Observation) -> impl Iterator<Item = MoneyUnderWay> {
         .replicas
         .iter()
         .filter(move |((node, group), _)| *group != GroupId::DIRECTORY && leads(node, group));
-    leaders.flat_map(|(_, replica)| match replica.ask(&ShardQuery::PaymentsUnderWay { after: None, limit: 100 }) {
-        Ok(ShardAnswer::PaymentsUnderWay(mut page)) => {
-            for found in page.iter_mut().filter(|found| found.refund.is_some()) {
-                if let Ok(ShardAnswer::Money(Some(view))) = replica.ask(&ShardQuery::Money(found.order.order)) {
-                    found.refund = found.refund.filter(|_| !is_left_to_staff(&view));
-                }
+    let mut all = Vec::new();
+    for ((node, _), replica) in leaders {
+        let mut page = replica.ask(GetPaymentsUnderWay { after: None, limit: 100 })?;
+        for found in page.iter_mut().filter(|found| found.refund.is_some()) {
+            let id = found.order.order;
+            let Some(payments) = replica.ask(GetOrder(id, order_part::Payments))? else {
+                return Err(format!("node {node} lists a refund of {id}, but is missing the order"));
+            };
+            if is_left_to_staff(&payments) {
+                found.refund = None;
             }
-            page
         }
-        _ => Vec::new(),
-    })
+        all.extend(page);
+    }
+    Ok(all)
 }
 
 #[cfg(test)]
