@@ -10,7 +10,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
-use vestibule_engine::{GetRestoreStatus, GroupId, Millis, Timestamp};
+use vestibule_engine::{GetLevel, GetRestoreStatus, GroupId, LEVEL_MAX, Millis, Timestamp};
 
 /// The lease duration, which is also the failover delay after a relay crashes.
 pub(crate) const LEASE_DURATION: Duration = Duration::from_secs(15);
@@ -46,6 +46,13 @@ pub(crate) struct Election {
 }
 
 impl Context {
+    /// Whether a node of an older release still serves, which cannot answer this relay's queries for orders.
+    pub(crate) async fn is_ahead_of_nodes(&self) -> bool {
+        // At this release's level, the cluster refuses such a node.
+        self.cluster.outdated_node().is_some()
+            && !self.cluster.ask(GetLevel, Consistency::AppliedMin(0)).await.is_ok_and(|level| level >= LEVEL_MAX)
+    }
+
     pub(crate) fn lease_count(&self) -> u32 {
         self.leases.lock().len() as u32
     }

@@ -119,7 +119,7 @@ impl Relay {
 
     /// Readiness: whether the nodes run this release, and every group retains events for all of this relay's sinks.
     pub async fn is_ready(&self) -> bool {
-        if self.context.cluster.outdated_node().is_some() {
+        if self.context.is_ahead_of_nodes().await {
             return false;
         }
         let has_all =

@@ -7,7 +7,7 @@ metadata:
 spec:
   replicas: {{ int $relays.replicas }}
   strategy:
-    rollingUpdate: { maxUnavailable: 1, maxSurge: 1 }
+    rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
   selector:
     matchLabels:
       {{- include "vestibule.selector" (list . "relay") | nindent 6 }}

@@ -17,6 +17,9 @@ const POLL_INTERVAL: Duration = Duration::from_secs(30);
 /// relay wins.
 const DELAY_PER_LEASE: Duration = Duration::from_millis(50);
 const ACQUIRE_DELAY_MAX: Duration = Duration::from_secs(1);
+/// During an upgrade of the nodes, a relay of their release gets this much longer to take a lease. If there is none, this
+/// relay still delivers what it can.
+const OLDER_RELAY_HEAD_START: Duration = Duration::from_secs(3);
 /// How often a paused sink checks whether email was resumed.
 const PAUSE_POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// A cluster that starts along with the relay gets this long to form before a failure is logged.
@@ -84,6 +87,9 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
             if sinks::reaches_people(target.deliverer.sink()) && context.is_email_paused().await? {
                 sleep(PAUSE_POLL_INTERVAL).await;
                 continue;
+            }
+            if context.is_ahead_of_nodes().await {
+                sleep(OLDER_RELAY_HEAD_START).await;
             }
             sleep((DELAY_PER_LEASE * context.lease_count()).min(ACQUIRE_DELAY_MAX)).await;
             if may_serve(target).await

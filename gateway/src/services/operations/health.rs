@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use vestibule_cluster::NodeReach;
 use vestibule_cluster::ids::NodeId;
-use vestibule_engine::{GetLevel, LEVEL_SERVED_MIN, Timestamp};
+use vestibule_engine::{GetLevel, LEVEL_MAX, LEVEL_SERVED_MIN, Timestamp};
 
 /// Keeps the readiness response under one second.
 const READY_TIMEOUT: Duration = Duration::from_millis(800);
@@ -72,13 +72,23 @@ impl OperationsService {
     async fn require_usable_nodes(&self) -> Result<Vec<NodeId>, String> {
         let checked = tokio::time::timeout(FIRST_CHECK_TIMEOUT, self.wait_for_clock_check()).await;
         checked.map_err(|_| "the gateway's clock has not been confirmed by the nodes yet".to_owned())?;
-        // An older node that returns after the upgrade serves nothing, so it must not take every gateway out of service.
-        if !self.ctx.level.is_newest()
-            && let Some(node) = self.ctx.cluster.outdated_node()
-        {
+        if let Some(node) = self.node_to_upgrade_first() {
             return Err(format!("node {node} runs an older release: upgrade all nodes before the gateways"));
         }
         Ok(self.unreachable_nodes())
+    }
+
+    /// An older node that keeps the gateway from entering service. One that appears later, as in a rollback or after the
+    /// upgrade, does not count, because it would take all gateways out of service at once.
+    fn node_to_upgrade_first(&self) -> Option<NodeId> {
+        if self.ctx.level.is_newest() || self.has_seen_upgraded_nodes.load(Ordering::Relaxed) {
+            return None;
+        }
+        let lowest = self.ctx.cluster.nodes().iter().map(|node| node.level_max).min().flatten();
+        if lowest.is_some_and(|level| level >= LEVEL_MAX) {
+            self.has_seen_upgraded_nodes.store(true, Ordering::Relaxed);
+        }
+        self.ctx.cluster.outdated_node()
     }
 
     /// Waits until the clock has been compared with the nodes' clocks once.

@@ -17,6 +17,8 @@ pub(crate) struct OperationsService {
     pub(super) admin_client: RwLock<Option<Arc<ClusterAdminClient>>>,
     /// Whether the gateway is about to stop.
     pub(crate) is_stopping: std::sync::atomic::AtomicBool,
+    /// Whether the gateway has seen every node run its release.
+    pub(super) has_seen_upgraded_nodes: std::sync::atomic::AtomicBool,
     /// Whether `/metrics` is served elsewhere, and not with the other routes.
     pub(crate) hides_metrics: std::sync::atomic::AtomicBool,
     /// Renders the metrics of the process.
@@ -32,6 +34,7 @@ impl OperationsService {
             common_clock,
             admin_client: RwLock::default(),
             is_stopping: false.into(),
+            has_seen_upgraded_nodes: false.into(),
             hides_metrics: false.into(),
             process_metrics: OnceLock::new(),
             node_control: OnceLock::new(),

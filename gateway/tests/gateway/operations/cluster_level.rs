@@ -36,6 +36,15 @@ async fn gateway_takes_no_traffic_while_a_reachable_node_is_older() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn gateway_stays_in_service_when_the_nodes_are_rolled_back() {
+    let world = World::at_level(LEVEL_MAX - 1);
+    set_node_levels(&world, [Some(LEVEL_MAX); 3]);
+    assert_eq!(world.plain("GET", "/health/accepting").send().await.status, 200);
+    set_node_levels(&world, [Some(LEVEL_MAX), Some(LEVEL_MAX - 1), Some(LEVEL_MAX)]);
+    assert_eq!(world.plain("GET", "/health/accepting").send().await.status, 200);
+}
+
+#[tokio::test(start_paused = true)]
 async fn older_node_does_not_affect_readiness_after_the_upgrade() {
     let world = World::new();
     set_node_levels(&world, [Some(LEVEL_MAX), Some(LEVEL_MAX - 1), Some(LEVEL_MAX)]);
