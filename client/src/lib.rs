@@ -58,7 +58,26 @@
 //! # }
 //! ```
 //!
-//! Write request bodies with `..Default::default()`, so that your program still compiles when a release adds a field.
+//! A list returns the cursor of its next page. Where paging is optional, `next_cursor` is an `Option<Option<_>>`, whose
+//! outer `None` means that the request had no `limit`:
+//!
+//! ```no_run
+//! # use vestibule_client::{Client, Error, Token, endpoints};
+//! # async fn list(client: Client, token: Token) -> Result<(), Error> {
+//! let mut cursor: Option<String> = None;
+//! loop {
+//!     let call = client.call(&endpoints::LIST_MEMBERS, ()).token(&token);
+//!     let page = call.query("limit", 100).optional_query("cursor", cursor.take()).await?;
+//!     println!("{} members", page.items.len());
+//!     let Some(next) = page.next_cursor.flatten() else { break };
+//!     cursor = Some(next);
+//! }
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! End a request body with `..Default::default()`, so that your program still compiles when a release adds a field.
+//! A body that needs a choice without a safe default, such as an amount, a role or a payment method, has no `Default`.
 //! Responses may gain fields and enum values too: the client skips an unknown field, and reads an unknown value as
 //! `Unknown`.
 

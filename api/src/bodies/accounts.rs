@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// The body of `POST /auth/register`.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RegisterInput {
     pub email: String,
@@ -54,7 +54,7 @@ pub struct RefreshInput {
 }
 
 /// The body of `POST /auth/logout`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LogoutInput {
     pub refresh_token: Token,
@@ -80,7 +80,7 @@ pub struct ConfirmInput {
 }
 
 /// The body of `POST /auth/reset`.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ResetInput {
     /// The token at the end of the emailed link.
@@ -89,7 +89,7 @@ pub struct ResetInput {
 }
 
 /// A token received by email.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TokenInput {
     /// The token at the end of the emailed link.
@@ -97,21 +97,21 @@ pub struct TokenInput {
 }
 
 /// An email address.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AddressInput {
     pub email: String,
 }
 
 /// A new password.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PasswordInput {
     pub password: String,
 }
 
 /// The body of `POST /account/proof`.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ProofInput {
     /// A second-factor code, or the password if the account has no second factor.
@@ -119,7 +119,7 @@ pub struct ProofInput {
 }
 
 /// The body of `POST /account/authenticator`.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AuthenticatorInput {
     /// The TOTP secret: 20 random bytes in base 32.
@@ -232,7 +232,7 @@ pub struct RecoveryBody {
 }
 
 /// An order of an account.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OwnOrderBody {
     pub order: OrderBody,
@@ -263,6 +263,7 @@ pub enum MailPurpose {
 }
 
 redacted_debug!(
+    OwnOrderBody,
     RegisterInput,
     LoginInput,
     LinkInput,

@@ -38,7 +38,7 @@ pub struct SeatsNamed {
 }
 
 /// The body of `POST /showtimes/{id}/blocks/release`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct UnblockInput {
     #[schema(min_items = 1, max_items = 10000)]
@@ -75,7 +75,7 @@ pub struct CodeInput {
 }
 
 /// An access code for a channel.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct CodeBody {
     pub code: String,
@@ -118,3 +118,5 @@ pub struct AreaChange {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kept_back: Option<u32>,
 }
+
+redacted_debug!(CodeBody);

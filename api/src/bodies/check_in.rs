@@ -3,6 +3,7 @@
 use super::runs::OfflineWindowBody;
 use crate::ids::{PassId, ScannerId, ShowtimeId};
 use crate::time::Time;
+use crate::token::Token;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
@@ -37,7 +38,7 @@ pub struct ScanInput {
 }
 
 /// The body of `POST /showtimes/{id}/checkins/batch`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ScanBatchInput {
     /// The scans of one door, oldest first.
@@ -216,7 +217,7 @@ pub struct FoundPassBody {
 }
 
 /// The body of `POST /showtimes/{id}/scanners`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ScannerInput {
     /// The name of the device's door.
@@ -235,11 +236,11 @@ pub struct ScannerBody {
 }
 
 /// A newly paired device. The key and the link are shown only once.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PairingBody {
     pub scanner: ScannerBody,
     /// The API key.
-    pub key: String,
+    pub key: Token,
     /// The link that pairs a browser. The key is in its fragment, which browsers do not send to servers.
     pub url: String,
 }
@@ -258,3 +259,5 @@ pub struct OfflineNamesBody {
     /// By the low 48 bits of the order, in decimal. A box office sale may have no name.
     pub names: BTreeMap<String, String>,
 }
+
+redacted_debug!(PairingBody);

@@ -99,7 +99,7 @@ pub struct WantedNode {
 }
 
 /// The body of `POST /admin/nodes`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NodeInput {
     /// Node ids start at 1 and are never reused.

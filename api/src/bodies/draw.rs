@@ -92,7 +92,7 @@ pub struct ReceiptBody {
 }
 
 /// The body of `POST /showtimes/{id}/queue/beacon`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = RandomnessInput)]
 pub struct BeaconInput {

@@ -47,7 +47,7 @@ pub struct WithdrawCodesInput {
 }
 
 /// One invitation code, as a buyer would type it.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InvitationCodeInput {
     #[schema(max_length = 200)]

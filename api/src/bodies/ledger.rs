@@ -106,7 +106,7 @@ pub struct UnmatchedPaymentBody {
 }
 
 /// The body of `POST /ledger/unmatched-payments/resolve`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ResolutionInput {
     /// The `id` of the unmatched payment.

@@ -52,7 +52,7 @@ pub struct WordingBody {
 }
 
 /// The body of `PATCH /mails`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ColourInput {
     /// The brand colour, as `#rrggbb`.
@@ -62,7 +62,7 @@ pub struct ColourInput {
 
 /// A plain-text email template. The placeholders are `{name}`, `{show}`, `{date}`, `{venue}`, `{house}` (the
 /// organisation) and `{order}`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WordingInput {
     /// The subject, up to 150 characters.
@@ -75,7 +75,7 @@ pub struct WordingInput {
 }
 
 /// The body of `POST /mails/{kind}/{language}/test`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TrialMailInput {
     #[schema(min_length = 3, max_length = 254)]

@@ -4,7 +4,7 @@
 
 #![allow(missing_docs, reason = "self-explanatory fields need no OpenAPI description")]
 
-/// Implements `Debug` without the fields, for bodies that contain passwords or codes.
+/// Implements `Debug` without the fields, for bodies that contain passwords, codes or secret links.
 macro_rules! redacted_debug {
     ($($body:ident),+ $(,)?) => {$(
         impl std::fmt::Debug for $body {

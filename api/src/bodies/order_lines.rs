@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// The person to whom the buyer sends a pass.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PassTransferInput {
     /// The recipient's address.
@@ -17,7 +17,7 @@ pub struct PassTransferInput {
 }
 
 /// Identifies the recipient of a pass.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PassTokenInput {
     /// The last path segment of the link in the recipient's email: `/passes/{pass}/{token}`.
@@ -25,7 +25,7 @@ pub struct PassTokenInput {
 }
 
 /// The person to whom a recipient passes a pass on.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PassForwardInput {
     /// The token with which the sender accepted the pass.
@@ -35,7 +35,7 @@ pub struct PassForwardInput {
 }
 
 /// The passes that a buyer returns.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ReturnInput {
     /// 1 to 1,000 passes of the order.
@@ -53,7 +53,7 @@ pub struct ReturnQuoteBody {
 }
 
 /// The passes that staff refund.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PassRefundInput {
     /// 1 to 1,000 passes of the order.
@@ -87,3 +87,5 @@ pub struct ReturnTermsPatch {
     #[schema(nullable = false)]
     pub only_with_waitlist: Option<bool>,
 }
+
+redacted_debug!(PassTokenInput, PassForwardInput);

@@ -200,7 +200,7 @@ pub struct RefundInput {
 }
 
 /// Standing places in an area.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PlacesInput {
     pub area: String,

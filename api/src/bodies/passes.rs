@@ -94,9 +94,11 @@ pub struct PassTransferBody {
 }
 
 /// A link that opens an order's tickets in any browser. Anyone with the link can use the tickets.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ShortLinkBody {
     pub url: String,
     /// The last part of the link, which can be read aloud and entered under "My tickets".
     pub code: String,
 }
+
+redacted_debug!(ShortLinkBody);

@@ -155,7 +155,7 @@ pub struct TicketTypeInput {
 }
 
 /// The body of `POST /showtimes/{showtime}/ticket-types`.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TicketTypesInput {
     /// The version that was read with the list that this one replaces.

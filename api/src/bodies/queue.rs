@@ -52,7 +52,7 @@ pub struct AdmissionGrant {
 }
 
 /// An expiring link for continuing on another device.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LinkBody {
     pub url: String,
@@ -69,3 +69,5 @@ pub struct MessageInput {
     #[schema(required, max_length = 500)]
     pub text: Option<String>,
 }
+
+redacted_debug!(LinkBody);

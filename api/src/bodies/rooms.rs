@@ -120,7 +120,7 @@ pub struct RoomSecretInput {
 }
 
 /// A waiting room for an outside site.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RoomBody {
     pub room_id: RoomId,
@@ -163,3 +163,5 @@ pub struct RoomBody {
 pub struct RoomsBody {
     pub rooms: Vec<RoomBody>,
 }
+
+redacted_debug!(RoomBody);

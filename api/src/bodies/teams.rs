@@ -113,7 +113,7 @@ pub struct VouchInput {
 }
 
 /// A buyer authenticated by an external shop.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct VouchedBody {
     /// The buyer's user id, which is always the same for a given `subject`.
@@ -280,4 +280,4 @@ pub enum AdmitsName {
     Shop,
 }
 
-redacted_debug!(CodesInput, PassInput);
+redacted_debug!(VouchedBody, CodesInput, PassInput);

@@ -29,7 +29,7 @@ pub struct VenueInput {
 }
 
 /// An area without numbered seats.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AreaInput {
     pub name: String,

@@ -103,7 +103,7 @@ pub(super) async fn pair_scanner(
     Body(input): Body<ScannerInput>,
 ) -> ApiResult<PairingBody> {
     let Pairing { scanner, key, url } = app.check_in.pair_scanner(caller, id, &input.door, &key).await?;
-    json(StatusCode::CREATED, &PairingBody { scanner: scanner_body(scanner), key, url })
+    json(StatusCode::CREATED, &PairingBody { scanner: scanner_body(scanner), key: key.into(), url })
 }
 
 pub(super) async fn list_scanners(State(app): App, Id(id): Id<ShowtimeId>, caller: Caller) -> ApiResult<ScannerList> {
