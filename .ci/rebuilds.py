@@ -20,8 +20,6 @@ CODE_GENERATOR = "vestibule-proto-codegen"
 CHANGED_BY_FULL = {"vestibule_brokers", "vestibule_mail", "vestibule_relay", "vestibule_servers"}
 # The client turns off the feature `engine` of the API crate. Its build here is the check that both compile without it.
 BUILT_WITHOUT_ENGINE = {"vestibule_api", "vestibule_client"}
-# The engine has no tests of its own, and only its dependents enable its feature `model`.
-WITHOUT_TESTS = {"vestibule-engine", "vestibule-workspace-hack"}
 
 
 def output_of(command: list[str]) -> str:
@@ -44,11 +42,13 @@ def documented_commands() -> set[str]:
 
 
 def commands_of_quick() -> set[str]:
-    """`just quick` selects one package at a time."""
+    """`just quick` selects one package at a time. For a package without tests, Cargo builds nothing."""
     metadata = json.loads(output_of(["cargo", "metadata", "--no-deps", "--format-version", "1"]))
-    tested = metadata["workspace_default_members"]
-    names = {package["name"] for package in metadata["packages"] if package["id"] in tested}
-    return {f"test --no-run -p {name}" for name in names - WITHOUT_TESTS}
+    return {
+        f"test --no-run -p {package['name']}"
+        for package in metadata["packages"]
+        if package["id"] in metadata["workspace_default_members"] and any(it["test"] for it in package["targets"])
+    }
 
 
 def libraries(command: str) -> dict[str, set[str]]:
