@@ -45,6 +45,14 @@ struct Order {
     accounts: BTreeMap<Currency, Account>,
 }
 
+/// The new lines of an exchange.
+struct ExchangePrices {
+    /// With the order's discount.
+    quoted: Lines,
+    /// Also with what earlier waivers cover.
+    new: Lines,
+}
+
 /// Checks that payments, refunds and the prices of sold seats always balance.
 #[derive(Default)]
 pub struct MoneyAtRest {
@@ -84,21 +92,26 @@ impl MoneyAtRest {
         Ok(())
     }
 
-    /// Prices an exchange. The balance then shows whether exactly the difference was paid or became due.
-    fn exchange(&mut self, request: &ExchangeSeats, added: &[LineId], difference: Money) -> Result<(), String> {
+    /// Prices the new lines of an exchange, before a waiver of its difference.
+    fn quote_exchange(
+        &self,
+        request: &ExchangeSeats,
+        added: &[LineId],
+        old: &Lines,
+        tickets_left: usize,
+    ) -> Result<ExchangePrices, String> {
         let id = request.exchange.order;
+        let order = self.order(id)?;
         let places = added.iter().copied().collect();
-        let old = self.lines(id, &request.exchange.line_ids)?;
         let mut selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
         if self.groups_with_tiers.contains(&id.group()) {
-            self.prices.keep_replaced_types(self.order(id)?.showtime, &places, &old, &mut selection)?;
+            self.prices.keep_replaced_types(order.showtime, &places, old, tickets_left, &mut selection)?;
         }
         let mut new = self.prices.quote(request.exchange.hold, &places, &selection, true)?.lines;
         let listed = total_of(&new);
-        let order = self.order(id)?;
-        order.rule.apply(&old, &mut new);
+        order.rule.apply(old, &mut new);
         let quoted = new.clone();
-        let paid = total_of(&old);
+        let paid = total_of(old);
         let unwaived: i64 = old.iter().map(|(id, line)| *order.unwaived.get(id).unwrap_or(&line.price)).sum();
         // The part of a price change that a waiver has already covered moves no money.
         let covered = total_of(&new).clamp(paid.min(unwaived), paid.max(unwaived)) - paid;
@@ -106,6 +119,26 @@ impl MoneyAtRest {
             let discount = listed - total_of(&new) + covered;
             spread(&mut new, discount);
         }
+        Ok(ExchangePrices { quoted, new })
+    }
+
+    /// Prices an exchange. The balance then shows whether exactly the difference was paid or became due.
+    fn exchange(&mut self, request: &ExchangeSeats, added: &[LineId], difference: Money) -> Result<(), String> {
+        let id = request.exchange.order;
+        let old = self.lines(id, &request.exchange.line_ids)?;
+        let paid = total_of(&old);
+        // Only the model counts the use of quotas. Here, the difference that the engine accepted shows how much was left.
+        let mut prices = self.quote_exchange(request, added, &old, added.len())?;
+        for tickets_left in (0..added.len()).rev() {
+            if total_of(&prices.new) - paid == request.expected_difference.amount {
+                break;
+            }
+            let scarcer = self.quote_exchange(request, added, &old, tickets_left)?;
+            if total_of(&scarcer.new) - paid == request.expected_difference.amount {
+                prices = scarcer;
+            }
+        }
+        let ExchangePrices { quoted, mut new } = prices;
         if request.settlement == Settlement::Waive {
             let listed: i64 = new.values().map(|line| line.price + line.discount).sum();
             spread(&mut new, listed - paid);

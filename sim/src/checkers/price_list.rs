@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use vestibule_engine::{
     CounterPayment, Event, HoldId, LineId, Money, OrderOption, Places, PromoCode, PromoEffect, ShardCommand,
-    ShowtimeChange, ShowtimeId, TicketAudience, TicketSelection, TicketType, TicketTypeId,
+    ShowtimeChange, ShowtimeId, TicketAudience, TicketSelection, TicketType, TicketTypeId, TypeLimits,
 };
 
 /// The price of one place, in minor units.
@@ -75,6 +75,8 @@ struct Offer {
     areas: Vec<usize>,
     prices: Vec<Money>,
     types: Vec<TicketType>,
+    /// The types that have a quota or an end.
+    limited_types: Vec<TicketTypeId>,
     codes: BTreeMap<String, PromoCode>,
 }
 
@@ -107,13 +109,16 @@ impl PriceList {
                 areas: map.areas.iter().map(|area| usize::from(area.category.0)).collect(),
                 prices: request.prices.clone(),
                 types: Vec::new(),
+                limited_types: Vec::new(),
                 codes: BTreeMap::new(),
             });
         }
         for (showtime, change) in super::applied_changes(reported) {
             match (change, self.offers.get_mut(&showtime)) {
                 (ShowtimeChange::LimitedTicketTypes(_, types), Some(offer)) => {
-                    offer.types = types.iter().map(|it| it.0.clone()).collect()
+                    offer.types = types.iter().map(|it| it.0.clone()).collect();
+                    let limited = (1..).zip(types.iter()).filter(|(_, it)| it.1 != TypeLimits::default());
+                    offer.limited_types = limited.map(|(id, _)| TicketTypeId(id)).collect();
                 }
                 (ShowtimeChange::SeatMap(_, _, map), Some(offer)) => {
                     offer.seats = map.seats().map(|it| usize::from(it.category.0)).collect()
@@ -175,18 +180,23 @@ impl PriceList {
     }
 
     /// Gives each place of an exchange that has no chosen type the type of the ticket that it replaces, if that is still offered.
+    /// A type with limits has `tickets_left` tickets besides those that the exchange returns.
     pub(super) fn keep_replaced_types(
         &self,
         showtime: ShowtimeId,
         places: &Places,
         replaced: &Lines,
+        tickets_left: usize,
         selection: &mut TicketSelection,
     ) -> Result<(), String> {
         let offer = self.offer(showtime)?;
         for (line_id, former) in places.line_ids().into_iter().zip(replaced.values().map(|it| it.ticket_type)) {
             let found = former.find_in(&offer.types);
             let is_offered = found.is_some_and(|it| !it.is_retired && it.prices[offer.category(line_id)].is_some());
-            if is_offered && selection.types.iter().all(|it| it.0 != line_id) {
+            let taken = selection.types.iter().filter(|it| it.1 == former).count();
+            let returned = replaced.values().filter(|it| it.ticket_type == former).count();
+            let has_room = !offer.limited_types.contains(&former) || taken < tickets_left + returned;
+            if is_offered && has_room && selection.types.iter().all(|it| it.0 != line_id) {
                 selection.types.push((line_id, former));
             }
         }
