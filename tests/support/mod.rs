@@ -586,7 +586,7 @@ impl Cluster {
         let url = self.urls()[0].clone();
         let mut args = vec!["ctl", "sell", "--url", &url, "--token", token, "--json"];
         args.extend(more);
-        let output = vestibule(&args).output().expect("the binary runs");
+        let output = vestibule_of(&self.program, &args).output().expect("the binary runs");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         let line: Value = serde_json::from_slice(&output.stdout).expect("one line of JSON");
         let showtime = line["showtimeId"].as_str().expect("an id").to_owned();
