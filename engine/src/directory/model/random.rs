@@ -17,7 +17,7 @@ use std::fmt::Debug;
 const STAFF: &str = "Staff";
 const STAFF_SEEDS: std::ops::Range<u64> = 10_000..10_040;
 /// The last seeds of the long tests aim at limits that the others rarely reach.
-const CAPACITY_SEEDS: std::ops::Range<u64> = 2_200..2_300;
+const CAPACITY_SEEDS: std::ops::Range<u64> = 2_200..2_600;
 
 /// One step of a run.
 #[derive(Debug, Clone)]
