@@ -208,6 +208,8 @@ pub struct Rules {
     pub ends_replaced_waitlists: bool,
     /// A place without a chosen ticket type gets the current tier. Without this rule it has the full price.
     pub applies_tiers: bool,
+    /// A phase that begins is remembered, so that a copy of the sale can have it too.
+    pub keeps_past_phases: bool,
 }
 
 impl Rules {
@@ -299,6 +301,7 @@ impl Rules {
             ties_keys_to_members: is_seventh,
             ends_replaced_waitlists: is_seventh,
             applies_tiers: is_seventh,
+            keeps_past_phases: is_seventh,
         }
     }
 

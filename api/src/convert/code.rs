@@ -28,7 +28,7 @@ impl Code {
             Refusal::NotLeased => Self::NotLeased,
             Refusal::NoSuchSignIn => Self::NoSuchSignIn,
             Refusal::AlreadyExists => Self::AlreadyExists,
-            Refusal::VersionMismatch { .. } => Self::VersionMismatch,
+            Refusal::VersionMismatch { .. } | Refusal::EditConflict => Self::VersionMismatch,
             Refusal::NoGroups => Self::NoGroups,
             Refusal::InUse => Self::InUse,
             Refusal::SaleRejects => Self::SaleRejects,

@@ -1,10 +1,12 @@
-//! `MoveShowtimeFrom` and `AmendVenue`: changes that are refused if somebody else has made one since the sender's read.
+//! `MoveShowtimeFrom`, `AmendVenue` and `AmendProfile`: changes that are refused if somebody else has made one since the
+//! sender's read.
 
 use super::{Directory, check_version};
 use crate::group_state::Events;
 use crate::protocol::validation::{check_text, check_user_text};
 use crate::{
-    AmendVenue, ChangeProfile, DescribeVenue, MoveShowtimeFrom, Outcome, ProfileOf, Refusal, UpdateVenue, venue_digest,
+    AmendProfile, AmendVenue, ChangeProfile, DescribeVenue, MoveShowtimeFrom, Outcome, ProfileOf, Refusal, UpdateVenue,
+    venue_digest,
 };
 
 impl Directory {
@@ -38,5 +40,21 @@ impl Directory {
             self.describe_venue(&DescribeVenue { by, venue, time_zone }, events)?;
         }
         Ok(Outcome::Done)
+    }
+
+    pub(super) fn amend_profile(&mut self, args: &AmendProfile, events: &mut Events) -> Result<Outcome, Refusal> {
+        let AmendProfile { change, expected } = args;
+        self.check_profile_texts(&change.texts)?;
+        self.check_profile_texts(expected)?;
+        self.require_profile_owner(change.of)?;
+        let profile = self.profiles.get(&change.of);
+        for (name, read) in expected {
+            let current = profile.and_then(|it| it.get(name)).map_or("", String::as_str);
+            if current != read && change.texts.get(name).is_none_or(|new| new != current) {
+                return Err(Refusal::EditConflict);
+            }
+        }
+
+        self.change_profile(change, events)
     }
 }

@@ -310,6 +310,7 @@ impl Directory {
             DirectoryCommand::MoveShowtimeFrom(args) => self.move_showtime_from(args, events),
             DirectoryCommand::AmendVenue(args) => self.amend_venue(args, events),
             DirectoryCommand::ChangeProfile(args) => self.change_profile(args, events),
+            DirectoryCommand::AmendProfile(args) => self.amend_profile(args, events),
             DirectoryCommand::PutSetting(args) => self.put_setting(args),
             DirectoryCommand::RecordBackup(args) => Ok(self.record_backup(args)),
             DirectoryCommand::ExpectContinuousBackup(args) => Ok(self.expect_continuous_backup(args)),

@@ -273,6 +273,15 @@ pub struct ChangeProfile {
     pub texts: Profile,
 }
 
+/// [`ChangeProfile`], unless it would overwrite a text that somebody else has changed. Needs level 7.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AmendProfile {
+    /// The change.
+    pub change: ChangeProfile,
+    /// The texts as the sender read them. An empty one was missing.
+    pub expected: Profile,
+}
+
 /// A page of updates for a gateway's catalogue cache.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CataloguePart {

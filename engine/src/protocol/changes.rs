@@ -109,6 +109,10 @@ pub enum ShowtimeChange {
     JoinTour,
     /// The terms of passes. After the first order, they can only be relaxed. Needs level 6.
     PassTerms(crate::PassTerms),
+    /// The shared access code. Needs level 7.
+    SharedCode(Option<crate::SharedCode>),
+    /// The replaced sales in the same group whose tickets count towards the limits per buyer and per address. Needs level 7.
+    FormerSales(Vec<ShowtimeId>),
 }
 
 impl ShowtimeChange {
@@ -130,6 +134,10 @@ impl ShowtimeChange {
                 | Self::PassTerms(_)
                 | Self::Sale(crate::SaleAmendment::SettingsAndPhases { .. })
         )
+    }
+
+    pub(crate) const fn needs_level_7(&self) -> bool {
+        matches!(self, Self::SharedCode(_) | Self::FormerSales(_))
     }
 
     /// The stored number of the change's kind.
@@ -167,6 +175,8 @@ impl ShowtimeChange {
             Self::ShareCodes(..) => 29,
             Self::JoinTour => 30,
             Self::PassTerms(_) => 31,
+            Self::SharedCode(_) => 32,
+            Self::FormerSales(_) => 33,
         }
     }
 }

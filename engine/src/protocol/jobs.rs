@@ -69,6 +69,8 @@ pub enum FirstCommand {
     CreateTour(crate::CreateTour),
     /// See [`ScheduleInTour`](crate::ScheduleInTour).
     ScheduleInTour(Box<crate::ScheduleInTour>),
+    /// See [`AmendProfile`](crate::AmendProfile).
+    AmendProfile(crate::AmendProfile),
 }
 
 impl FirstCommand {

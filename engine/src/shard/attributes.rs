@@ -62,6 +62,12 @@ attributes! {
         counted_code: Option<CountedCode>,
         pass_terms: crate::PassTerms,
         codes: CodeState,
+        /// See [`SettingsView::past_phases`](crate::SettingsView::past_phases).
+        past_phases: Vec<crate::SalePhase>,
+        /// The end that staff gave to each promo code. It no longer counts once the code has another.
+        ended_promo_codes: BTreeMap<String, Timestamp>,
+        /// See [`ShowtimeChange::FormerSales`](crate::ShowtimeChange::FormerSales).
+        former_sales: Vec<ShowtimeId>,
     }
 }
 

@@ -119,6 +119,7 @@ impl Shard {
             ShardCommand::BookStatementLine(args) => self.book_statement_line(args, events),
             ShardCommand::FenceBookings(args) => Ok(self.fence_bookings(args)),
             ShardCommand::ChangeTour(args) => self.change_tour(args, events),
+            ShardCommand::ChangeSettings(args) => self.change_settings(args, events),
         }
     }
 }

@@ -132,16 +132,21 @@ impl Shard {
     }
 
     pub(super) fn set_own_tax_rate(&mut self, id: ShowtimeId, own: Option<&(TaxRate, String)>) -> Result<(), Refusal> {
+        self.check_own_tax_rate(own)?;
+
+        self.attributes.get_or_default(id).own_tax =
+            own.cloned().map(|(rate, exemption_note)| OwnTax { rate, exemption_note });
+        self.append_details_version(id);
+        Ok(())
+    }
+
+    pub(in crate::shard) fn check_own_tax_rate(&self, own: Option<&(TaxRate, String)>) -> Result<(), Refusal> {
         if let Some((rate, note)) = own {
             check_tax_rate("rate", *rate)?;
             if rate.0 == 0 || !note.is_empty() {
                 check_line(self.state.rules(), "exemptionNote", note, EXEMPTION_NOTE_LEN_MAX)?;
             }
         }
-
-        self.attributes.get_or_default(id).own_tax =
-            own.cloned().map(|(rate, exemption_note)| OwnTax { rate, exemption_note });
-        self.append_details_version(id);
         Ok(())
     }
 

@@ -38,7 +38,12 @@ impl Shard {
         Ok(Outcome::ChangesApplied { refused })
     }
 
-    fn apply_change(&mut self, id: ShowtimeId, change: &ShowtimeChange, events: &mut Events) -> Result<(), Refusal> {
+    pub(super) fn apply_change(
+        &mut self,
+        id: ShowtimeId,
+        change: &ShowtimeChange,
+        events: &mut Events,
+    ) -> Result<(), Refusal> {
         if let (&ShowtimeChange::SaleEnd(at), QueueState::Closed) = (change, self.showtimes[&id].queue.head.state) {
             // `UpdateSale` refuses this, but a closed sale may be reopened. Until then it has no closing deadline.
             let sale = Sale { closes_at: Some(at), ..self.showtimes[&id].sale().clone() };
@@ -68,6 +73,7 @@ impl Shard {
             ShowtimeChange::TypeSettings(version, all) => self.set_type_settings(id, *version, all, events)?,
             ShowtimeChange::InheritedQuotas(all) => self.inherit_quotas(id, all, events)?,
             ShowtimeChange::ShareCodes(former) => self.share_codes(id, *former)?,
+            ShowtimeChange::FormerSales(sales) => self.attributes.get_or_default(id).former_sales.clone_from(sales),
             ShowtimeChange::Phases(name, phases) => self.set_phases(id, name, phases, events)?,
             ShowtimeChange::EntryWindows(windows) => self.set_entry_windows(id, windows, events)?,
             ShowtimeChange::SeatMap(venue, version, map) => {

@@ -203,6 +203,9 @@ impl Shard {
                 )
             }
             ShardQuery::OrderRecords { ids, parts } => ShardAnswer::OrderRecords(self.order_records(ids, parts)),
+            ShardQuery::Settings(id) => {
+                ShardAnswer::Settings(of(id).map(|showtime| Box::new(self.settings_view(showtime))))
+            }
             // The superseded queries.
             ShardQuery::Order(id) => ShardAnswer::Order(self.order(*id).ok().cloned().map(Box::new)),
             ShardQuery::Bought(id) => {
@@ -366,16 +369,23 @@ impl Shard {
         status
     }
 
+    /// A tour's date that is not on sale has its own state, whatever its round does.
+    pub(super) fn state_of(&self, showtime: &Showtime) -> QueueState {
+        match showtime.queue.head.state {
+            QueueState::Open => self.showtimes[&self.queue_of(showtime.id)].queue.head.state,
+            own => own,
+        }
+    }
+
     fn showtime_view(&self, showtime: &Showtime) -> ShowtimeView {
         let round = &self.showtimes[&self.queue_of(showtime.id)];
         let queue = &round.queue;
-        // A tour's date that is not on sale has its own state, whatever its round does.
         let is_on_sale = showtime.queue.head.state == QueueState::Open;
         let has_queue = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
         ShowtimeView {
             showtime: showtime.id,
             organisation: showtime.organisation(),
-            state: if is_on_sale { queue.head.state } else { showtime.queue.head.state },
+            state: self.state_of(showtime),
             entrants: queue.head.entrants,
             joined: queue.head.joined,
             cursor: queue.head.cursor,

@@ -24,12 +24,18 @@ pub(crate) enum Feature {
     UnnamedChannelCodes,
     /// Admins can be told that a room has ended.
     EndedRoomNotices,
+    /// The engine merges a change of settings or of a profile, and refuses one that would overwrite somebody else's.
+    SettingsPatches,
 }
 
 impl Feature {
     fn first_level(self) -> Level {
         match self {
-            Self::Reissue | Self::KeyOwners | Self::UnnamedChannelCodes | Self::EndedRoomNotices => 7,
+            Self::Reissue
+            | Self::KeyOwners
+            | Self::UnnamedChannelCodes
+            | Self::EndedRoomNotices
+            | Self::SettingsPatches => 7,
         }
     }
 }

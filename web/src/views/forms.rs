@@ -8,8 +8,6 @@ use std::collections::BTreeMap;
 pub struct Forms {
     /// The displayed values, by field name.
     pub values: BTreeMap<String, String>,
-    /// The stored values when the page was loaded. Forms send them back, and only fields that differ are updated.
-    pub saved: BTreeMap<String, String>,
     /// Validation errors by field, as suffixes of the Fluent key `amend-wrong-`.
     pub wrong: BTreeMap<String, &'static str>,
     /// The form that was just saved.
@@ -18,14 +16,22 @@ pub struct Forms {
     pub list_error: Option<ListErrorView>,
 }
 
-/// A field that another user has changed concurrently.
+/// A field that somebody else has changed since the page was loaded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SavedField {
-    /// The form field's name. All price fields use `price`.
-    pub field: String,
-    /// The price category, for a price field.
-    pub group: Option<String>,
-    pub value: String,
+    /// The key of its label.
+    pub label: String,
+    /// What it belongs to, such as the band of a price.
+    pub item: Option<String>,
+    pub value: SavedValue,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SavedValue {
+    Text(String),
+    /// The key of a translated text.
+    Key(String),
 }
 
 /// A form field with its submitted value and validation error.

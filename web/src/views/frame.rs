@@ -1,10 +1,11 @@
 //! What all pages share: language, header, navigation, auto-refresh and messages.
 
 use super::{
-    Bought, CurrentMember, Loss, Notice, PerformanceNav, Preserialised, Retake, Seller, TourNav, TourView, Turn,
-    UnfinishedJob, UnpaidOrder,
+    Bought, CurrentMember, Loss, Notice, PerformanceNav, Preserialised, Retake, SavedField, Seller, TourNav, TourView,
+    Turn, UnfinishedJob, UnpaidOrder,
 };
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// The parts that all pages have in common.
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
@@ -57,6 +58,10 @@ pub struct Frame {
     /// The tour that an organiser page is about, for its tabs.
     pub tour_nav: Option<TourNav>,
     pub jobs: Vec<UnfinishedJob>,
+    /// A hash of the saved value of each field of the page's forms, by name. The forms send them back.
+    pub seen: BTreeMap<String, String>,
+    /// Set if nothing was saved, because somebody else has changed the record. It lists their changes, as far as known.
+    pub conflicts: Option<Vec<SavedField>>,
 }
 
 impl Frame {

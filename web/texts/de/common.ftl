@@ -121,3 +121,8 @@ notice-other = Das hat nicht geklappt.
 notice-other-next = Es wurde nichts geändert. Bitte versuchen Sie es noch einmal.
 notice-short_of_memory = Wir können das gerade nicht speichern.
 notice-short_of_memory-next = Das System ist ausgelastet; laufende Verkäufe sind nicht betroffen. Bitte versuchen Sie es später noch einmal.
+
+edit-conflict = Jemand anderes hat hier inzwischen etwas geändert
+edit-conflict-next = Ihre Eingaben sind noch da, und nichts wurde überschrieben. Prüfen Sie die Seite und speichern Sie erneut.
+edit-conflict-on = ein
+edit-conflict-off = aus

@@ -30,9 +30,6 @@ plan-error-order = Die Warteschlange muss vor dem Verkaufsstart öffnen, und das
 plan-error-late = Der Verkauf muss vor dem Termin starten. Ändern Sie diese Zeit oder den Termin.
 plan-error-file = Aus dieser Datei lässt sich kein Saalplan erstellen. Beheben Sie die oben genannten Fehler und laden Sie sie erneut hoch.
 
-plan-conflict = Jemand anderes hat diesen Entwurf inzwischen gespeichert
-plan-conflict-next = Ihre Eingaben sind noch da, und nichts wurde überschrieben. Prüfen Sie die Seite und speichern Sie erneut.
-edit-conflict = Jemand anderes hat hier inzwischen etwas geändert
 
 plan-show-head = Angaben zur Veranstaltung
 plan-title = Titel

@@ -121,3 +121,8 @@ notice-other = Something went wrong.
 notice-other-next = No changes were made. Please try again.
 notice-short_of_memory = We can’t save this right now.
 notice-short_of_memory-next = The system is at capacity, but current sales aren’t affected. Please try again later.
+
+edit-conflict = Someone else has changed this since you opened the page
+edit-conflict-next = Your entries are still here, and nothing was overwritten. Check the page, then save again.
+edit-conflict-on = on
+edit-conflict-off = off

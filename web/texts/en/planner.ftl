@@ -30,9 +30,6 @@ plan-error-order = The queue must open before tickets go on sale, and the off-sa
 plan-error-late = Tickets must go on sale before the performance starts. Change this time or the date.
 plan-error-file = We can’t create a seating plan from this file. Fix the errors listed above and upload it again.
 
-plan-conflict = Someone else has saved this draft since you opened it
-plan-conflict-next = Your entries are still here, and nothing was overwritten. Check the page, then save again.
-edit-conflict = Someone else has changed this since you opened the page
 
 plan-show-head = Event details
 plan-title = Title

@@ -22,6 +22,7 @@ impl FirstCommand {
             Self::UpdateVenue(args) => DirectoryCommand::UpdateVenue(args),
             Self::AmendVenue(args) => DirectoryCommand::AmendVenue(args),
             Self::ChangeProfile(args) => DirectoryCommand::ChangeProfile(args),
+            Self::AmendProfile(args) => DirectoryCommand::AmendProfile(args),
             Self::CreateTour(args) => DirectoryCommand::CreateTour(args),
             Self::ScheduleInTour(args) => DirectoryCommand::ScheduleInTour(args),
         }
@@ -62,6 +63,9 @@ impl ShowtimeChange {
             Self::Prices(prices) => ShardCommand::SetPrices(crate::SetPrices { showtime, prices }),
             Self::Sale(change) => ShardCommand::AmendSale(crate::AmendSale { showtime, expected_digest: None, change }),
             Self::Gate(gate) => ShardCommand::Identity(Box::new(crate::IdentityCommand::SetGate(showtime, gate))),
+            Self::SharedCode(code) => {
+                ShardCommand::Identity(Box::new(crate::IdentityCommand::SetSharedCode(showtime, code)))
+            }
             Self::NoTransfers => ShardCommand::OfferTransfer(OfferTransfer { showtime, terms: None }),
             Self::NoReturns => ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms: None }),
             Self::NoQueueMessage => ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text: None }),
@@ -70,6 +74,7 @@ impl ShowtimeChange {
             | Self::TypeSettings(..)
             | Self::InheritedQuotas(_)
             | Self::ShareCodes(_)
+            | Self::FormerSales(_)
             | Self::JoinTour
             | Self::PassTerms(_)
             | Self::Phases(..)

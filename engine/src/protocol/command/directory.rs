@@ -120,6 +120,8 @@ pub enum DirectoryCommand {
     CreateTour(crate::CreateTour),
     /// See [`ScheduleInTour`](crate::ScheduleInTour).
     ScheduleInTour(Box<crate::ScheduleInTour>),
+    /// See [`AmendProfile`](crate::AmendProfile).
+    AmendProfile(crate::AmendProfile),
 }
 
 impl DirectoryCommand {
@@ -214,6 +216,9 @@ impl DirectoryCommand {
             | Self::PutSetting(_)
             | Self::KeepGroup(_) => (Sender::Any, Needs::level(3)),
             Self::MoveShowtimeFrom(_) | Self::AmendVenue(_) | Self::ChangeRoom(_) => (Sender::Any, Needs::level(4)),
+            Self::BeginJob(args) if matches!(args.first, Some(crate::FirstCommand::AmendProfile(_))) => {
+                (Sender::Any, Needs::level(7))
+            }
             Self::BeginJob(args) if args.options.iter().any(|it| matches!(it, crate::JobOption::CurrentPlan(..))) => {
                 (Sender::Any, Needs::level(6))
             }
@@ -223,6 +228,7 @@ impl DirectoryCommand {
             Self::BeginJob(_) | Self::FinishJob(_) => (Sender::Any, Needs::level(5)),
             Self::CreateTour(_) | Self::ScheduleInTour(_) => (Sender::Any, Needs::level(6)),
             Self::ExpectContinuousBackup(_) => (Sender::Operator, Needs::level(6)),
+            Self::AmendProfile(_) => (Sender::Any, Needs::level(7)),
         }
     }
 }

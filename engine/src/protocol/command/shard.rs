@@ -240,6 +240,8 @@ pub enum ShardCommand {
     RefundOnce(Box<crate::RefundOnce>),
     /// See [`ChangeTour`](crate::ChangeTour).
     ChangeTour(Box<crate::ChangeTour>),
+    /// See [`ChangeSettings`](crate::ChangeSettings).
+    ChangeSettings(Box<crate::ChangeSettings>),
 }
 
 impl ShardCommand {
@@ -282,6 +284,7 @@ impl ShardCommand {
             Self::BookStatementLine(args) => Some(Self::RecordTransfer(args.transfer.clone())),
             // A retry finds the phases moved, and so sends the command without them.
             Self::AmendSale(args) => args.without_phases(),
+            Self::ChangeSettings(args) => Some(Self::ChangeSettings(Box::new(args.without_expectations()))),
             Self::ChangeTour(args) => {
                 let crate::TourChange::AddRound(round) = &args.change else { return None };
                 let change = crate::TourChange::AddRound(crate::NewRound { draw_secret: [0; 32], ..round.clone() });
@@ -406,6 +409,9 @@ impl ShardCommand {
             | Self::SetBillingAddress(_)
             | Self::HoldWithLatestTicket(_)
             | Self::RefundPasses(_) => (Sender::Any, Needs::level(4)),
+            Self::ApplyChanges(args) if args.changes.iter().any(crate::ShowtimeChange::needs_level_7) => {
+                (Sender::Any, Needs::level(7))
+            }
             Self::ApplyChanges(args) if args.changes.iter().any(crate::ShowtimeChange::needs_level_6) => {
                 (Sender::Any, Needs::level(6))
             }
@@ -417,6 +423,7 @@ impl ShardCommand {
             | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
             Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
             Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
+            Self::ChangeSettings(_) => (Sender::Any, Needs::level(7)),
         }
     }
 }

@@ -377,6 +377,8 @@ queries! {
             /// The parts to read of each.
             parts: Vec<crate::RecordPart>,
         } as GetOrderRecords => OrderRecords: Vec<crate::OrderRecord>;
+        /// All settings of a showtime or a round.
+        Settings(id: ShowtimeId) as GetShowtimeSettings in id.group() => Settings: Option<Box<crate::SettingsView>>;
     }
 }
 
@@ -649,4 +651,6 @@ pub enum ShardAnswer {
     CreatedAtLevel(Option<crate::Level>),
     /// The answer to [`ShardQuery::OrderRecords`].
     OrderRecords(Vec<crate::OrderRecord>),
+    /// The answer to [`ShardQuery::Settings`].
+    Settings(Option<Box<crate::SettingsView>>),
 }

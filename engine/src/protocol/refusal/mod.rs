@@ -290,6 +290,10 @@ pub enum Refusal {
     /// The order has just had the same refund, so this request may be a retry.
     #[error("the same refund was made less than ten minutes ago")]
     DuplicateRefund,
+
+    /// A field that the command would overwrite no longer has the value that the sender read.
+    #[error("somebody else has changed this in the meantime")]
+    EditConflict,
 }
 
 impl From<crate::PricingRefusal> for Refusal {
@@ -352,6 +356,7 @@ impl Refusal {
             // The state of the sale.
             Self::AlreadyExists => 3000,
             Self::VersionMismatch { .. } => 3010,
+            Self::EditConflict => 3012,
             Self::VenueTaken => 3015,
             Self::NoGroups => 3020,
             Self::InUse => 3030,

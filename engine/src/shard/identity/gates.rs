@@ -21,13 +21,7 @@ pub(super) fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
 
 impl Shard {
     pub(super) fn set_gate(&mut self, id: ShowtimeId, gate: &Gate) -> Result<Outcome, Refusal> {
-        if let SaleAudience::Provider(name) = &gate.admits {
-            check_text("provider", name, 1, 40)?;
-        }
-        self.permanent_showtime(id)?;
-        if self.ballot(id).is_some() {
-            crate::protocol::tours::check_ballot_gate(gate)?;
-        }
+        self.check_new_gate(id, gate)?;
 
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         if view.gate != *gate {
@@ -36,6 +30,17 @@ impl Shard {
             self.identity.gates.insert([id.0], view);
         }
         Ok(Outcome::Done)
+    }
+
+    pub(in crate::shard) fn check_new_gate(&self, id: ShowtimeId, gate: &Gate) -> Result<(), Refusal> {
+        if let SaleAudience::Provider(name) = &gate.admits {
+            check_text("provider", name, 1, 40)?;
+        }
+        self.permanent_showtime(id)?;
+        if self.ballot(id).is_some() {
+            crate::protocol::tours::check_ballot_gate(gate)?;
+        }
+        Ok(())
     }
 
     pub(crate) fn gate_of(&self, id: ShowtimeId) -> Gate {
@@ -47,7 +52,7 @@ impl Shard {
         self.identity.gates.get_or_default([id.0]).gate = gate;
     }
 
-    pub(super) fn gate_view(&self, id: ShowtimeId) -> GateView {
+    pub(in crate::shard) fn gate_view(&self, id: ShowtimeId) -> GateView {
         let stored = |id: ShowtimeId| self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         let GateView { codes, codes_used, .. } = stored(self.code_owner(id));
         GateView { codes, codes_used, ..stored(id) }

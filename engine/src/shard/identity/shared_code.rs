@@ -14,13 +14,7 @@ use std::collections::BTreeMap;
 
 impl Shard {
     pub(super) fn set_shared_code(&mut self, id: ShowtimeId, code: Option<&SharedCode>) -> Result<Outcome, Refusal> {
-        if let Some(code) = code {
-            check_user_text(self.state.rules(), "code", &code.text, 1, SHARED_CODE_LEN_MAX)?;
-            if code.orders_max == Some(0) {
-                return Err(Refusal::out_of_bounds("maxOrders", "it is 0"));
-            }
-        }
-        self.permanent_showtime(id)?;
+        self.check_new_shared_code(id, code)?;
 
         let owner = self.code_owner(id);
         let stored = self.attributes.get_or_default(owner);
@@ -34,7 +28,22 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn shared_code_view(&self, id: ShowtimeId) -> SharedCodeView {
+    pub(in crate::shard) fn check_new_shared_code(
+        &self,
+        id: ShowtimeId,
+        code: Option<&SharedCode>,
+    ) -> Result<(), Refusal> {
+        if let Some(code) = code {
+            check_user_text(self.state.rules(), "code", &code.text, 1, SHARED_CODE_LEN_MAX)?;
+            if code.orders_max == Some(0) {
+                return Err(Refusal::out_of_bounds("maxOrders", "it is 0"));
+            }
+        }
+        self.permanent_showtime(id)?;
+        Ok(())
+    }
+
+    pub(in crate::shard) fn shared_code_view(&self, id: ShowtimeId) -> SharedCodeView {
         let Some(stored) = self.attributes.get(&self.code_owner(id)) else { return SharedCodeView::default() };
         SharedCodeView { code: stored.shared_code.clone(), orders: stored.shared_code_orders }
     }

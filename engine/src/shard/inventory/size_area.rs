@@ -6,6 +6,18 @@ use crate::{AREA_CAPACITY_MAX, AreaId, AreaSize, Event, Outcome, Refusal, Showti
 
 impl Shard {
     pub(crate) fn size_area(&mut self, args: &SizeArea, events: &mut Events) -> Result<Outcome, Refusal> {
+        let (before, size) = self.check_area_size(args)?;
+
+        if size != before {
+            self.forget_withheld_places(args.showtime, args.area);
+            self.resize_area(args.showtime, args.area, size, events);
+            self.freed.insert(args.showtime);
+        }
+        Ok(Outcome::Done)
+    }
+
+    /// The size before and after the change.
+    pub(in crate::shard) fn check_area_size(&self, args: &SizeArea) -> Result<(AreaSize, AreaSize), Refusal> {
         if let Some(capacity) = args.capacity.filter(|capacity| *capacity > AREA_CAPACITY_MAX) {
             return Err(Refusal::out_of_bounds("capacity", format!("{capacity} is more than {AREA_CAPACITY_MAX}")));
         }
@@ -19,14 +31,7 @@ impl Shard {
             let reason = format!("{capacity} places are too few for {taken} held or sold and {blocked} kept back");
             return Err(Refusal::out_of_bounds("capacity", reason));
         }
-
-        let size = AreaSize { capacity, kept_back: blocked };
-        if size != before {
-            self.forget_withheld_places(args.showtime, args.area);
-            self.resize_area(args.showtime, args.area, size, events);
-            self.freed.insert(args.showtime);
-        }
-        Ok(Outcome::Done)
+        Ok((before, AreaSize { capacity, kept_back: blocked }))
     }
 
     pub(super) fn resize_area(&mut self, id: ShowtimeId, area: AreaId, size: AreaSize, events: &mut Events) {

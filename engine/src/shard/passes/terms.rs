@@ -36,14 +36,9 @@ impl Shard {
         terms: PassTerms,
         events: &mut Events,
     ) -> Result<(), Refusal> {
-        terms.validate()?;
+        self.check_pass_terms(id, terms)?;
         let before = self.pass_rules(id);
         let orders = self.showtimes[&id].orders.len() as u64;
-        if let Some(field) = terms.stricter_than(&before.terms)
-            && orders > 0
-        {
-            return Err(Refusal::out_of_bounds(field, "after the first order, the terms can only be relaxed"));
-        }
         if terms == before.terms {
             return Ok(());
         }
@@ -59,6 +54,16 @@ impl Shard {
         }
         self.deadlines.replace(due_before, self.code_release_due(id), Due::CodeRelease(id));
         events.push(id, Event::PricingChanged);
+        Ok(())
+    }
+
+    pub(in crate::shard) fn check_pass_terms(&self, id: ShowtimeId, terms: PassTerms) -> Result<(), Refusal> {
+        terms.validate()?;
+        if let Some(field) = terms.stricter_than(&self.pass_rules(id).terms)
+            && !self.showtimes[&id].orders.is_empty()
+        {
+            return Err(Refusal::out_of_bounds(field, "after the first order, the terms can only be relaxed"));
+        }
         Ok(())
     }
 

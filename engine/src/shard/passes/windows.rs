@@ -11,6 +11,18 @@ impl Shard {
         windows: &[EntryWindow],
         events: &mut Events,
     ) -> Result<(), Refusal> {
+        self.check_entry_windows(id, windows)?;
+
+        self.attributes.get_or_default(id).options.windows = windows.to_vec();
+        events.push(id, Event::PricingChanged);
+        if self.state.rules().withholds_ended_days {
+            self.update_ended_days(id);
+            self.release_withheld_places(id, events);
+        }
+        Ok(())
+    }
+
+    pub(in crate::shard) fn check_entry_windows(&self, id: ShowtimeId, windows: &[EntryWindow]) -> Result<(), Refusal> {
         if windows.len() > ENTRY_WINDOWS_MAX {
             return Err(Refusal::out_of_bounds("items", format!("there are more than {ENTRY_WINDOWS_MAX} windows")));
         }
@@ -23,12 +35,6 @@ impl Shard {
         let map = &self.showtimes[&id].seat_map;
         if windows.iter().any(|it| it.categories.last().and_then(|&last| map.category(last)).is_none()) {
             return Err(Refusal::out_of_bounds("categories", "expected at least one category of the seat map"));
-        }
-        self.attributes.get_or_default(id).options.windows = windows.to_vec();
-        events.push(id, Event::PricingChanged);
-        if self.state.rules().withholds_ended_days {
-            self.update_ended_days(id);
-            self.release_withheld_places(id, events);
         }
         Ok(())
     }

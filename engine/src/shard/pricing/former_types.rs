@@ -20,12 +20,16 @@ impl Shard {
         self.attributes.get(&id).map_or(&[], |it| &it.former_types)
     }
 
-    /// Keeps the texts that `new` replaces, if the showtime has orders.
-    pub(super) fn keep_former_types(&mut self, showtime: ShowtimeId, new: &[TicketType]) -> Result<(), Refusal> {
+    /// All former types once `new` has replaced the present ones. `None` if the showtime has no orders that need them.
+    pub(super) fn former_types_after(
+        &self,
+        showtime: ShowtimeId,
+        new: &[TicketType],
+    ) -> Result<Option<Vec<FormerType>>, Refusal> {
         if !self.state.rules().freezes_documents {
-            return Ok(());
+            return Ok(None);
         }
-        let Some(&last_order) = self.showtimes[&showtime].orders.last() else { return Ok(()) };
+        let Some(&last_order) = self.showtimes[&showtime].orders.last() else { return Ok(None) };
         let mut all = self.former_types(showtime).to_vec();
         for ((old, new), id) in self.pricing.types_of(showtime).iter().zip(new).zip((1..).map(TicketTypeId)) {
             if old.name != new.name || old.condition != new.condition {
@@ -35,8 +39,7 @@ impl Shard {
         if all.len() > FORMER_TICKET_TYPES_MAX {
             return Err(Refusal::AtCapacity { what: "former ticket types".into() });
         }
-        self.attributes.get_or_default(showtime).former_types = all;
-        Ok(())
+        Ok(Some(all))
     }
 
     pub(crate) fn sold_type(&self, order: &OrderView, line_id: LineId, id: TicketTypeId) -> SoldType<'_> {

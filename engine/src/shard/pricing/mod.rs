@@ -40,7 +40,7 @@ impl Pricing {
         self.types.get(&[id.0]).map_or(&[], |stored| &stored.types)
     }
 
-    fn version_of(&self, id: ShowtimeId) -> u64 {
+    pub(super) fn version_of(&self, id: ShowtimeId) -> u64 {
         self.types.get(&[id.0]).map_or(0, |stored| stored.version)
     }
 }
@@ -81,28 +81,44 @@ fn check_types(rules: Rules, types: &[TicketType]) -> Result<(), Refusal> {
 
 impl Shard {
     pub(super) fn set_ticket_types(&mut self, args: &SetTicketTypes, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_types(self.state.rules(), &args.types)?;
         let id = args.showtime;
-        let categories = self.seated_showtime(id)?.prices().len();
-        if args.types.iter().any(|it| it.prices.len() != categories) {
-            return Err(Refusal::out_of_bounds("prices", format!("the seat map has {categories} categories")));
-        }
-        let before = self.pricing.types_of(id);
-        let version = self.pricing.version_of(id);
-        if before == args.types {
+        self.check_ticket_types(id, args.version, &args.types)?;
+        if self.pricing.types_of(id) == args.types {
             return Ok(Outcome::Done);
         }
-        if args.version != version {
-            return Err(Refusal::VersionMismatch { expected: args.version, actual: version });
-        }
-        if args.types.len() < before.len() {
-            return Err(Refusal::InUse);
-        }
-        self.keep_former_types(id, &args.types)?;
 
+        if let Some(all) = self.former_types_after(id, &args.types)? {
+            self.attributes.get_or_default(id).former_types = all;
+        }
+        let version = self.pricing.version_of(id);
         self.pricing.types.insert([id.0], TicketTypes { version: version + 1, types: args.types.clone() });
         events.push(id, Event::PricingChanged);
         Ok(Outcome::Done)
+    }
+
+    pub(super) fn check_ticket_types(
+        &self,
+        id: ShowtimeId,
+        expected: u64,
+        types: &[TicketType],
+    ) -> Result<(), Refusal> {
+        check_types(self.state.rules(), types)?;
+        let categories = self.seated_showtime(id)?.prices().len();
+        if types.iter().any(|it| it.prices.len() != categories) {
+            return Err(Refusal::out_of_bounds("prices", format!("the seat map has {categories} categories")));
+        }
+        let before = self.pricing.types_of(id);
+        let actual = self.pricing.version_of(id);
+        if before == types {
+            return Ok(());
+        }
+        if expected != actual {
+            return Err(Refusal::VersionMismatch { expected, actual });
+        }
+        if types.len() < before.len() {
+            return Err(Refusal::InUse);
+        }
+        self.former_types_after(id, types).map(drop)
     }
 
     pub(super) fn place_priced_order(
@@ -132,9 +148,13 @@ impl Shard {
         self.showtimes.contains_key(&id).then(|| PricingOptions {
             version: self.pricing.version_of(id),
             types: self.pricing.types_of(id).to_vec(),
-            has_promo_codes: self.pricing.promo_codes.with_prefix(&[id.0]).next().is_some(),
+            has_promo_codes: self.has_promo_codes(id),
             tax: self.receipts.terms_of(id).cloned(),
         })
+    }
+
+    pub(super) fn has_promo_codes(&self, id: ShowtimeId) -> bool {
+        self.pricing.promo_codes.with_prefix(&[id.0]).next().is_some()
     }
 
     pub(super) fn tax_gaps(&self, filter: &crate::TaxGapFilter) -> Vec<ShowtimeId> {

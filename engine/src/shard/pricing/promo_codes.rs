@@ -4,10 +4,10 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
     Event, OrderId, OrderView, Outcome, PRICE_MAX, PROMO_CODE_LEN_MAX, PROMO_CODES_MAX, PricingRefusal, PromoCode,
-    PromoCodeView, PromoEffect, PromoLimits, PutPromoCode, Refusal, ShowtimeId, fingerprint, fold_code,
-    normalise_promo_code,
+    PromoCodeView, PromoEffect, PromoLimits, PromoSettings, PutPromoCode, Refusal, ShowtimeId, Timestamp, fingerprint,
+    fold_code, normalise_promo_code,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 fn key_of(showtime: ShowtimeId, code: &str) -> [u64; 2] {
     [showtime.0, fingerprint(&[code.as_bytes()]) as u64]
@@ -121,6 +121,39 @@ impl Shard {
         let mut all: Vec<_> = self.pricing.promo_codes.with_prefix(&[id.0]).map(|(_, view)| view.clone()).collect();
         all.sort_by(|one, other| one.promo.code.cmp(&other.promo.code));
         all
+    }
+
+    /// The settings of a code, if the showtime has it.
+    pub(in crate::shard) fn promo_settings(&self, id: ShowtimeId, code: &str) -> Option<PromoSettings> {
+        let view = self.pricing.promo_codes.get(&key_of(id, code)).filter(|it| it.promo.code == code)?;
+        Some(PromoSettings::new(&view.promo, self.attributes.get(&id).and_then(|it| it.promo_limits.get(code))))
+    }
+
+    pub(in crate::shard) fn end_promo_code(
+        &mut self,
+        id: ShowtimeId,
+        code: &str,
+        events: &mut Events,
+    ) -> Result<(), Refusal> {
+        self.seated_showtime(id)?;
+        let now = self.state.now;
+        let Some(running) = self.promo_settings(id, code).filter(|it| it.until.is_none_or(|until| until > now)) else {
+            return Ok(());
+        };
+
+        let (promo, _) = PromoSettings { until: Some(now), ..running }.into_stored(code);
+        self.put_promo_code(&PutPromoCode { showtime: id, promo }, events)?;
+        self.attributes.get_or_default(id).ended_promo_codes.insert(code.to_owned(), now);
+        Ok(())
+    }
+
+    /// The codes that still have the end that staff gave them.
+    pub(in crate::shard) fn ended_promo_codes(&self, id: ShowtimeId) -> BTreeSet<String> {
+        let ends = self.attributes.get(&id).into_iter().flat_map(|it| &it.ended_promo_codes);
+        let is_ended = |(code, at): &(&String, &Timestamp)| {
+            self.pricing.promo_codes.get(&key_of(id, code)).is_some_and(|it| it.promo.until == Some(**at))
+        };
+        ends.filter(is_ended).map(|(code, _)| code.clone()).collect()
     }
 
     /// The code that a buyer has typed, if a new order can use it.

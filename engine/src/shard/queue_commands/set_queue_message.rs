@@ -12,7 +12,7 @@ impl Shard {
         args: &SetQueueMessage,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        check_user_text(self.state.rules(), "text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
+        self.check_queue_message(args.text.as_deref().unwrap_or_default())?;
         let showtime = self.showtime(args.showtime)?;
 
         if self.message_of(showtime) == args.text.as_ref() {
@@ -24,6 +24,10 @@ impl Shard {
         }
         events.push(self.queue_of(args.showtime), Event::QueueMessageSet { text: args.text.clone() });
         Ok(Outcome::Done)
+    }
+
+    pub(in crate::shard) fn check_queue_message(&self, text: &str) -> Result<(), Refusal> {
+        check_user_text(self.state.rules(), "text", text, 0, 500)
     }
 
     /// A tour has one message for all its rounds and dates.

@@ -2,7 +2,9 @@
 
 mod amend_sale;
 mod cancel_showtime;
+mod change_settings;
 pub(crate) mod create_showtime;
 mod phases;
 mod set_prices;
+mod settings_view;
 mod update_sale;

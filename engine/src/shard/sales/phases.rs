@@ -23,13 +23,30 @@ pub(super) fn price_changes(phases: &[SalePhase]) -> usize {
 }
 
 impl Shard {
-    /// Validates everything now, because nobody could be told of a refusal when a phase begins.
     pub(crate) fn set_phases(
         &mut self,
         id: ShowtimeId,
         name: &str,
         phases: &[SalePhase],
         events: &mut Events,
+    ) -> Result<(), Refusal> {
+        self.check_phases(id, name, phases)?;
+
+        let options = &mut self.attributes.get_or_default(id).options;
+        let [before, after] = [options.phases.first(), phases.first()].map(|first| first.map(|it| it.starts_at));
+        options.phase_name = name.to_owned();
+        options.phases = phases.to_vec();
+        self.deadlines.replace(before, after, Due::Phase(id));
+        events.push(id, Event::PricingChanged);
+        Ok(())
+    }
+
+    /// Validates everything now, because nobody could be told of a refusal when a phase begins.
+    pub(in crate::shard) fn check_phases(
+        &self,
+        id: ShowtimeId,
+        name: &str,
+        phases: &[SalePhase],
     ) -> Result<(), Refusal> {
         let rules = self.state.rules();
         let showtime = &self.showtimes[&id];
@@ -62,13 +79,6 @@ impl Shard {
         if showtime.earlier_prices().len() + price_changes(phases) > PRICE_CHANGES_MAX {
             return Err(Refusal::AtCapacity { what: "changes of prices".into() });
         }
-
-        let options = &mut self.attributes.get_or_default(id).options;
-        let [before, after] = [options.phases.first(), phases.first()].map(|first| first.map(|it| it.starts_at));
-        options.phase_name = name.to_owned();
-        options.phases = phases.to_vec();
-        self.deadlines.replace(before, after, Due::Phase(id));
-        events.push(id, Event::PricingChanged);
         Ok(())
     }
 
@@ -92,6 +102,9 @@ impl Shard {
 
     /// The caller has already removed the deadline.
     pub(crate) fn begin_next_phase(&mut self, id: ShowtimeId, events: &mut Events) {
+        if self.state.rules().keeps_past_phases {
+            self.remember_next_phase(id);
+        }
         let options = &mut self.attributes.get_or_default(id).options;
         let phase = options.phases.remove(0);
         options.phase_name.clone_from(&phase.name);
@@ -106,6 +119,29 @@ impl Shard {
             self.set_gate_of_phase(id, gate);
         }
         events.push(id, Event::PricingChanged);
+    }
+
+    /// Before the first phase, it also remembers the settings that phases change. A sale can have any number of phases one
+    /// after the other, so only as many are kept as a copy can have.
+    fn remember_next_phase(&mut self, id: ShowtimeId) {
+        let showtime = &self.showtimes[&id];
+        let sale = showtime.sale();
+        let has_own_queue = self.tour_of(id).is_none();
+        let beginning = SalePhase {
+            name: self.options_of(id).map(|it| it.phase_name.clone()).unwrap_or_default(),
+            starts_at: sale.opens_at.unwrap_or_default(),
+            gate: has_own_queue.then(|| self.gate_of(id)),
+            prices: (0..).map(CategoryId).zip(showtime.prices().iter().map(|it| it.amount)).collect(),
+            seats_per_buyer_max: Some(sale.seats_per_buyer_max),
+            rate_per_minute: has_own_queue.then_some(sale.admission.rate_per_minute),
+        };
+        let stored = self.attributes.get_or_default(id);
+        if stored.past_phases.is_empty() {
+            stored.past_phases.push(beginning);
+        }
+        if stored.past_phases.len() <= PHASES_MAX {
+            stored.past_phases.extend(stored.options.phases.first().cloned());
+        }
     }
 
     pub(crate) fn phase_deadlines(&self) -> impl Iterator<Item = (Timestamp, Due)> {

@@ -7,21 +7,26 @@ use crate::{Event, Method, Outcome, QueueState, Refusal, Sale, SalePatch, Showti
 
 impl Shard {
     pub(crate) fn update_sale(&mut self, args: &UpdateSale, events: &mut Events) -> Result<Outcome, Refusal> {
-        args.patch.validate()?;
         let id = args.showtime;
+        let (sale, round_sale) = self.check_sale_update(id, &args.patch)?;
+
+        if let Some(sale) = round_sale {
+            self.replace_sale(self.queue_of(id), &sale, events);
+        }
+        self.replace_sale(id, &sale, events);
+        Ok(Outcome::SaleUpdated { sale: Box::new(self.sale_of(&self.showtimes[&id])) })
+    }
+
+    /// The showtime's settings after a change and, for a tour's date, those of its round.
+    pub(super) fn check_sale_update(&self, id: ShowtimeId, patch: &SalePatch) -> Result<(Sale, Option<Sale>), Refusal> {
+        patch.validate()?;
         let queue = self.queue_of(id);
-        let mut patch = args.patch.clone();
+        let mut patch = patch.clone();
         let mut round_sale = None;
         if queue != id {
             round_sale = Some(self.check_patch(queue, &patch.take_queue_part())?);
         }
-        let sale = self.check_patch(id, &patch)?;
-
-        if let Some(sale) = round_sale {
-            self.replace_sale(queue, &sale, events);
-        }
-        self.replace_sale(id, &sale, events);
-        Ok(Outcome::SaleUpdated { sale: Box::new(self.sale_of(&self.showtimes[&id])) })
+        Ok((self.check_patch(id, &patch)?, round_sale))
     }
 
     /// The settings after a change, unless it comes too late.

@@ -6,6 +6,7 @@
 
 mod ballots;
 mod limit;
+mod round_settings;
 mod rounds;
 mod status;
 mod turns;
@@ -91,11 +92,7 @@ impl Shard {
                 return Ok(self.add_round(tour, organisation, round, events));
             }
             &TourChange::SetLimit(limit) => {
-                limit.validate()?;
-                self.tour(tour)?;
-                if self.has_live_ballot(tour) {
-                    limit.require_for_ballot()?;
-                }
+                self.check_new_limit(tour, limit)?;
                 self.tour_mut(tour).limit = limit;
                 self.schedule_step(self.current_round(tour));
             }
@@ -116,6 +113,15 @@ impl Shard {
         }
         events.push(self.current_round(tour), Event::SaleUpdated);
         Ok(Outcome::Done)
+    }
+
+    fn check_new_limit(&self, tour: TourId, limit: TourLimit) -> Result<(), Refusal> {
+        limit.validate()?;
+        self.tour(tour)?;
+        if self.has_live_ballot(tour) {
+            limit.require_for_ballot()?;
+        }
+        Ok(())
     }
 
     fn tour(&self, tour: TourId) -> Result<&Tour, Refusal> {

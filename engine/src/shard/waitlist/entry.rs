@@ -59,14 +59,19 @@ impl WaitlistRecords {
 
 impl Shard {
     pub(in crate::shard) fn set_waitlist_terms(&mut self, args: &SetWaitlistTerms) -> Result<Outcome, Refusal> {
-        if args.terms.offer_ttl > OFFER_TTL_MAX {
-            return Err(Refusal::out_of_bounds("offerTtl", "it is longer than seven days"));
-        }
-        self.seated_showtime(args.showtime)?;
+        self.check_waitlist_terms(args)?;
 
         let settings = Settings { terms: Some(args.terms), ..self.waitlist_records.settings_of(args.showtime) };
         self.waitlist_records.settings.insert([args.showtime.0], settings);
         Ok(Outcome::Done)
+    }
+
+    pub(in crate::shard) fn check_waitlist_terms(&self, args: &SetWaitlistTerms) -> Result<(), Refusal> {
+        if args.terms.offer_ttl > OFFER_TTL_MAX {
+            return Err(Refusal::out_of_bounds("offerTtl", "it is longer than seven days"));
+        }
+        self.seated_showtime(args.showtime)?;
+        Ok(())
     }
 
     /// Whether a new entry would not overtake the queue unfairly. The showtime must exist.
@@ -178,12 +183,16 @@ impl Shard {
             entries,
         });
         Some(WaitlistStatus {
-            terms: self.waitlist_records.settings_of(id).terms,
+            terms: self.waitlist_terms(id),
             is_accepting: showtime.is_waitlist_active() && self.is_waitlist_open(id) && self.has_last_round_opened(id),
             waiting: showtime.waitlist.len() as u64,
             offered: (showtime.waitlist.by_user.len() - showtime.waitlist.len()) as u64,
             demand: demand.collect(),
         })
+    }
+
+    pub(in crate::shard) fn waitlist_terms(&self, id: ShowtimeId) -> Option<WaitlistTerms> {
+        self.waitlist_records.settings_of(id).terms
     }
 
     /// Verifies that settings and contacts belong to existing showtimes and entries.

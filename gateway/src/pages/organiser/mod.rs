@@ -25,7 +25,6 @@ pub(super) mod change;
 pub(super) mod console;
 pub(super) mod counter;
 pub(super) mod demand;
-mod edit_conflicts;
 pub(super) mod entry_days;
 mod fields;
 pub(super) mod finance;

@@ -14,6 +14,7 @@ use crate::tokens::{Caller, Grant};
 use axum::extract::{FromRequest, Request};
 use bytes::Bytes;
 use http::header;
+use std::collections::BTreeSet;
 use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
@@ -29,6 +30,8 @@ const FIELDS_MAX: usize = 2_000;
 #[derive(Clone)]
 pub(crate) struct Form {
     fields: Vec<(String, String)>,
+    /// The fields that [`Visit::merge`] has found unedited.
+    unedited: BTreeSet<String>,
     /// The random key embedded in the page, as submitted.
     page_key: String,
     /// The idempotency key of the form. It is derived from the page's key and all fields: a double click is one
@@ -68,13 +71,13 @@ impl Form {
             return Err(Problem::malformed("the form field `key` is required").with("field", "key"));
         }
         let key = IdempotencyKey::of_form(&digest(&[path.as_bytes(), body]));
-        Ok(Self { fields, page_key, key })
+        Ok(Self { fields, unedited: BTreeSet::new(), page_key, key })
     }
 
     #[cfg(test)]
     pub(crate) fn of(fields: &[(&str, &str)]) -> Self {
         let fields = fields.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
-        Self { fields, page_key: String::new(), key: IdempotencyKey::new(None) }
+        Self { fields, unedited: BTreeSet::new(), page_key: String::new(), key: IdempotencyKey::new(None) }
     }
 
     /// Parses a form that may contain a file, up to the size limit for seating plans. The caller must already have
@@ -121,6 +124,18 @@ impl Form {
     pub(crate) fn set(&mut self, name: &str, values: Vec<String>) {
         self.fields.retain(|(other, _)| other != name);
         self.fields.extend(values.into_iter().map(|value| (name.to_owned(), value)));
+    }
+
+    /// Gives the inputs of an unedited field their saved values.
+    pub(super) fn restore(&mut self, is_input: impl Fn(&str) -> bool, field: &str, saved: &[(String, String)]) {
+        self.fields.retain(|(name, _)| !is_input(name));
+        self.fields.extend_from_slice(saved);
+        self.unedited.insert(field.to_owned());
+    }
+
+    /// Whether the user has changed a field. That is so for every field of a form that [`Visit::merge`] has not returned.
+    pub(crate) fn is_edited(&self, field: &str) -> bool {
+        !self.unedited.contains(field)
     }
 
     /// All values of a field that can occur several times.

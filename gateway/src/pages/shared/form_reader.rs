@@ -1,15 +1,12 @@
 //! Reads the fields of a submitted form, and collects their errors.
 //!
-//! A form that changes a record submits each field's original value too, as `was-NAME`. Saving only the edited fields
-//! keeps two users who change different fields from overwriting each other.
+//! The `edited_…` methods are for a form that [`Visit::merge`](super::visit::Visit::merge) has compared with the saved values.
 
 use super::form::Form;
 use super::local_time::VenueTimeZone;
 use crate::http::problem::Problem;
 use std::collections::BTreeMap;
 use vestibule_engine::Timestamp;
-
-const ORIGINAL: &str = "was-";
 
 /// Errors by field name. Each names a message by its suffix after `form-error-`.
 pub(crate) type FieldErrors = BTreeMap<String, &'static str>;
@@ -21,8 +18,6 @@ pub(crate) struct FormReader<'a> {
     form: &'a Form,
     /// The start of every field's name.
     prefix: &'static str,
-    /// Whether the form creates a record, so that every field counts as edited, even an empty one.
-    is_new_record: bool,
     errors: FieldErrors,
 }
 
@@ -32,11 +27,7 @@ impl<'a> FormReader<'a> {
     }
 
     pub(crate) fn with_prefix(form: &'a Form, prefix: &'static str) -> Self {
-        Self { form, prefix, is_new_record: false, errors: FieldErrors::new() }
-    }
-
-    pub(crate) fn for_new_record(self) -> Self {
-        Self { is_new_record: true, ..self }
+        Self { form, prefix, errors: FieldErrors::new() }
     }
 
     /// A field's trimmed text, which is empty if the field is missing.
@@ -88,22 +79,16 @@ impl<'a> FormReader<'a> {
         self.required(name, "time", |text| zone.parse_earlier(text))
     }
 
-    /// A field's text, if it differs from the original. A missing field is unchanged.
+    /// A field's text, if it was edited. A missing field is unchanged.
     pub(crate) fn edited_text(&self, name: &str) -> Option<String> {
-        if !self.form.has(&self.full_name(name)) {
-            return None;
-        }
+        let full_name = self.full_name(name);
         // Browsers submit line breaks as CRLF.
-        let text = self.text(name).replace("\r\n", "\n");
-        let original = self.form.text(&self.original_name(name)).replace("\r\n", "\n");
-        (self.is_new_record || text != original).then_some(text)
+        (self.form.has(&full_name) && self.form.is_edited(&full_name)).then(|| self.text(name).replace("\r\n", "\n"))
     }
 
-    /// Whether a checkbox is ticked, if that has changed. Browsers do not submit an unticked one.
+    /// Whether a checkbox is ticked, if it was edited. Browsers do not submit an unticked one.
     pub(crate) fn edited_checkbox(&self, name: &str) -> Option<bool> {
-        let is_ticked = !self.text(name).is_empty();
-        let was_ticked = !self.form.text(&self.original_name(name)).is_empty();
-        (self.is_new_record || is_ticked != was_ticked).then_some(is_ticked)
+        self.form.is_edited(&self.full_name(name)).then(|| !self.text(name).is_empty())
     }
 
     /// Like [`Self::optional`] for an edited field. `None` if it is unchanged, and `Some(None)` if it was emptied.
@@ -115,15 +100,6 @@ impl<'a> FormReader<'a> {
     ) -> Option<Option<T>> {
         self.edited_text(name)?;
         Some(self.optional(name, error, parse))
-    }
-
-    pub(crate) fn has_original(&self, name: &str) -> bool {
-        self.form.has(&self.original_name(name))
-    }
-
-    /// The values that the form was loaded with, by full name.
-    pub(crate) fn originals(&self) -> impl Iterator<Item = (String, String)> {
-        self.form.fields_with_prefix(ORIGINAL).map(|(name, text)| (name.to_owned(), text.to_owned()))
     }
 
     pub(crate) fn reject(&mut self, name: &str, error: &'static str) {
@@ -160,39 +136,11 @@ impl<'a> FormReader<'a> {
     fn full_name(&self, name: &str) -> String {
         format!("{}{name}", self.prefix)
     }
-
-    fn original_name(&self, name: &str) -> String {
-        format!("{ORIGINAL}{}{name}", self.prefix)
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_line_endings_are_ignored_in_an_edit() {
-        let form = Form::of(&[("a", "x\r\ny"), ("was-a", "x\ny"), ("b", "x\r\n\r\ny"), ("was-b", "x\ny")]);
-        let reader = FormReader::new(&form);
-        assert_eq!(reader.edited_text("a"), None);
-        assert_eq!(reader.edited_text("b").as_deref(), Some("x\n\ny"));
-    }
-
-    #[test]
-    fn missing_text_is_unchanged_but_missing_checkbox_is_unticked() {
-        let form = Form::of(&[("was-a", "1")]);
-        let reader = FormReader::new(&form);
-        assert_eq!(reader.edited_text("a"), None);
-        assert_eq!(reader.edited_checkbox("a"), Some(false));
-        assert_eq!(reader.edited_checkbox("b"), None);
-    }
-
-    #[test]
-    fn empty_fields_of_a_new_record_count_as_edited() {
-        let form = Form::of(&[("a", "")]);
-        assert_eq!(FormReader::new(&form).edited_text("a"), None);
-        assert_eq!(FormReader::new(&form).for_new_record().edited_text("a").as_deref(), Some(""));
-    }
 
     #[test]
     fn refusal_is_shown_at_its_field() {

@@ -1,8 +1,8 @@
 //! What the pages of several audiences need.
 //!
 //! - Requests: `visit` (the visitor and their cookies), `retry`, `upload`, `html` and `problem` (error pages).
-//! - Forms: `form` holds the submitted fields, and `form_reader` parses them. `address_form` and `invoice_form` are forms
-//!   that buyers and staff share.
+//! - Forms: `form` holds the submitted fields, `edits` finds conflicts with other people's changes, and `form_reader`
+//!   parses the fields. `address_form` and `invoice_form` are forms that buyers and staff share.
 //! - View models: `view_models`, `showtime_context`, `about` (event and seller), `sale_schedule`, `entry_requirements`,
 //!   `position`, `tour`, `pager`, `pass_rows`, `pass_terms` and `receipt_views`.
 //! - Parts of every page: `queue_banner` for buyers, and `performance_nav` for staff.
@@ -10,6 +10,7 @@
 
 pub(super) mod about;
 pub(super) mod address_form;
+pub(super) mod edits;
 pub(super) mod email_frame;
 pub(super) mod entry_requirements;
 pub(super) mod form;

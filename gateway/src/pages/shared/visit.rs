@@ -321,6 +321,7 @@ impl Visit {
                 self.frame.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
                 self.frame.tour_nav = Box::pin(load_tour_nav(&self.app, caller, &self.path)).await;
             }
+            let status = if self.has_conflicts() { StatusCode::PRECONDITION_FAILED } else { status };
             let has_fixed_query = self.path.split_once('?').is_none_or(|(_, query)| query == "pay=1");
             let mut frame = *self.frame;
             frame.language = self.language;

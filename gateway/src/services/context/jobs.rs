@@ -237,7 +237,7 @@ impl Context {
         })
     }
 
-    fn record_change(&self, id: ShowtimeId, applied: &Applied) {
+    pub(super) fn record_change(&self, id: ShowtimeId, applied: &Applied) {
         if let Some(cached) = self.cache.cached_showtime(id) {
             cached.record_change(applied.position.index);
             cached.invalidate_pricing();

@@ -11,6 +11,7 @@ pub(super) mod orders;
 mod organisations;
 mod service;
 pub(super) mod settings;
+mod showtime_settings;
 mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;
