@@ -210,6 +210,8 @@ pub struct Rules {
     pub applies_tiers: bool,
     /// A phase that begins is remembered, so that a copy of the sale can have it too.
     pub keeps_past_phases: bool,
+    /// A replacement stays in its predecessor's group, or is refused. Without this rule, it can lose codes and counts.
+    pub pins_replacements: bool,
 }
 
 impl Rules {
@@ -302,6 +304,7 @@ impl Rules {
             ends_replaced_waitlists: is_seventh,
             applies_tiers: is_seventh,
             keeps_past_phases: is_seventh,
+            pins_replacements: is_seventh,
         }
     }
 

@@ -96,12 +96,9 @@ impl Directory {
             check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
         }
         let mut groups = self.choose_groups(Some(args.draft), args.dates.len() - 1, named.is_hot)?;
+        self.place_replacements(&mut groups, (venue, &starts), Some(args.draft), named)?;
         if let Some(tour) = named.tour {
             self.check_tour(tour, groups[0], draft.event, starts.len(), named.replaced)?;
-        } else {
-            for (chosen, &starts_at) in groups.iter_mut().zip(&starts) {
-                *chosen = self.group_of_replacement(*chosen, (venue, starts_at), starts.len(), named);
-            }
         }
 
         let event = draft.event.unwrap_or(EventId(self.counters.event + 1));

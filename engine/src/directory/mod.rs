@@ -166,6 +166,10 @@ fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
         DirectoryCommand::ScheduleInTour(args) => encode_overlapping_body(&args.schedule, bytes),
         DirectoryCommand::CreateTour(args) => codec::encode_into(&("CreateTour", args.event), bytes),
         DirectoryCommand::ChangeRoom(args) => room::encode_request_body(args, bytes),
+        // A retry may have read other texts, or may come after an upgrade.
+        DirectoryCommand::AmendProfile(args) => {
+            codec::encode_into(&DirectoryCommand::ChangeProfile(args.change.clone()), bytes);
+        }
         DirectoryCommand::BeginJob(args) => match &args.first {
             Some(first) => encode_request_body(&first.to_command(), bytes),
             None => codec::encode_into(command, bytes),

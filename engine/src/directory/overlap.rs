@@ -15,10 +15,10 @@ use super::Directory;
 use super::accessible::scheduled_showtimes;
 use super::groups::ChosenGroup;
 use crate::group_state::Events;
-use crate::protocol::validation::check_accessible_hours;
+use crate::protocol::validation::{check_accessible_hours, check_capacity};
 use crate::{
     Event, EventId, Millis, Outcome, Planned, Refusal, ScheduleAccessible, ScheduleOverlapping, ShowtimeId,
-    ShowtimeRecord, ShowtimeState, Timestamp, TourTarget, VenueId, VenueRecord,
+    ShowtimeRecord, ShowtimeState, Timestamp, TourTarget, VenueId, VenueRecord, relocated_from,
 };
 
 /// Showtimes at one venue overlap if they start less than this apart. Few shows are shorter than an hour, and a matinee
@@ -34,6 +34,8 @@ pub(super) struct ScheduleOptions<'a> {
     is_strict: bool,
     /// Whether the new showtimes need dedicated groups.
     pub(super) is_hot: bool,
+    /// Whether a sale without buyers moves to another group, instead of being replaced.
+    is_relocation: bool,
     beside: &'a [ShowtimeId],
     pub(super) replaced: &'a [ShowtimeId],
     /// The tour whose dates they become.
@@ -115,7 +117,12 @@ impl Directory {
         if args.replaced.iter().filter_map(|id| id.tour()).any(|id| tour != Some(TourTarget::Existing(id))) {
             return Err(Refusal::out_of_bounds("replaces", "only a date of the same tour can replace a tour's date"));
         }
+        let moved = match &args.planned {
+            Planned::Showtime(args) => relocated_from(&args.draw_secret),
+            Planned::Draft(_) => None,
+        };
         let named = ScheduleOptions {
+            is_relocation: moved.is_some_and(|id| args.replaced == [id]),
             is_strict: args.names_all,
             is_hot: tour.map_or(args.is_hot, |tour| matches!(tour, TourTarget::New(Some(_)))),
             tour,
@@ -152,9 +159,89 @@ impl Directory {
         }
     }
 
-    /// The group of a new showtime. A replacement stays with its predecessor, to share its codes and quotas, unless that
-    /// group has no room for `count` showtimes, or the replacement needs a dedicated group and its predecessor has none.
-    pub(super) fn group_of_replacement(
+    /// Moves each replacement to its predecessors' group, which has their codes and counts. `groups` has the group of each
+    /// start. All dates of a tour get the first, so they can follow their predecessors only into one group of a new tour.
+    pub(super) fn place_replacements(
+        &self,
+        groups: &mut [ChosenGroup],
+        (venue, starts): (&VenueRecord, &[Timestamp]),
+        draft: Option<ShowtimeId>,
+        named: ScheduleOptions<'_>,
+    ) -> Result<(), Refusal> {
+        let is_pinned = self.state.rules().pins_replacements && !named.is_relocation;
+        match named.tour {
+            None if is_pinned => self.pin_replacements(groups, (venue, starts), draft, named)?,
+            None => {
+                for (chosen, &starts_at) in groups.iter_mut().zip(starts) {
+                    *chosen = self.preferred_group(*chosen, (venue, starts_at), starts.len(), named);
+                }
+            }
+            Some(TourTarget::New(_)) if is_pinned => {
+                let all = starts.iter().flat_map(|&start| self.predecessors(venue, start, starts, named));
+                if let Some(shared) = self.common_group(&Vec::from_iter(all), named) {
+                    groups.fill(shared);
+                }
+            }
+            Some(_) => {}
+        }
+        Ok(())
+    }
+
+    fn pin_replacements(
+        &self,
+        groups: &mut [ChosenGroup],
+        (venue, starts): (&VenueRecord, &[Timestamp]),
+        draft: Option<ShowtimeId>,
+        named: ScheduleOptions<'_>,
+    ) -> Result<(), Refusal> {
+        let mut pinned = Vec::new();
+        for (chosen, &start) in groups.iter_mut().zip(starts) {
+            let predecessors = self.predecessors(venue, start, starts, named);
+            if !predecessors.is_empty() {
+                let reason = "these sales are in different groups, so one showtime cannot replace them all";
+                *chosen = self
+                    .common_group(&predecessors, named)
+                    .ok_or_else(|| Refusal::out_of_bounds("replaces", reason))?;
+                pinned.push(chosen.group);
+            }
+        }
+        for group in pinned {
+            let load = self.index.load(group);
+            let other_drafts = load.drafts - usize::from(draft.is_some_and(|it| it.group() == group));
+            let total = load.showtimes + other_drafts + groups.iter().filter(|it| it.group == group).count();
+            check_capacity("showtimes of the replaced sale's group", total, self.state.bounds.group_showtimes_max + 1)?;
+        }
+        Ok(())
+    }
+
+    /// The listed sales that the new showtime at `start` replaces, because no other of the new `starts` is closer to them.
+    fn predecessors(
+        &self,
+        venue: &VenueRecord,
+        start: Timestamp,
+        starts: &[Timestamp],
+        named: ScheduleOptions<'_>,
+    ) -> Vec<ShowtimeId> {
+        let is_closest = |old: &&ShowtimeRecord| {
+            let distance = overlap_distance(start, old.starts_at);
+            distance.is_some() && distance == starts.iter().filter_map(|&it| overlap_distance(it, old.starts_at)).min()
+        };
+        let listed = named.replaced.iter().filter_map(|id| self.showtimes.get(id));
+        let replaceable = listed.filter(|old| old.venue == venue.venue && is_replaceable(old, venue.seat_map_version));
+        replaceable.filter(is_closest).map(|old| old.showtime).collect()
+    }
+
+    /// The group that has all these sales, if there is one.
+    fn common_group(&self, sales: &[ShowtimeId], named: ScheduleOptions<'_>) -> Option<ChosenGroup> {
+        let group = sales.first()?.group();
+        let was_dedicated = self.group_reservation(group).is_some_and(|it| sales.contains(&it.showtime));
+        let chosen = ChosenGroup { group, is_dedicated: named.is_hot && was_dedicated };
+        sales.iter().all(|it| it.group() == group).then_some(chosen)
+    }
+
+    /// The group of a relocated showtime, or of a new one below level 7. A replacement stays with its predecessor, unless
+    /// that group has no room for `count` showtimes, or the replacement needs a dedicated group and its predecessor has none.
+    fn preferred_group(
         &self,
         chosen: ChosenGroup,
         (venue, starts_at): (&VenueRecord, Timestamp),

@@ -30,13 +30,14 @@ impl Directory {
         check_prices(&venue.map, &args.prices)?;
         check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_venue_is_free(venue, Some(args.event), &[args.starts_at], named)?;
-        let chosen = self.choose_groups(None, 1, named.is_hot)?[0];
+        let mut groups = self.choose_groups(None, 1, named.is_hot)?;
+        self.place_replacements(&mut groups, (venue, &[args.starts_at]), None, named)?;
+        let chosen = groups[0];
         let organisation = event.organisation;
         let seat_map_version = venue.seat_map_version;
-        let chosen = match named.tour {
-            Some(tour) => self.check_tour(tour, chosen, Some(args.event), 1, named.replaced).map(|()| chosen)?,
-            None => self.group_of_replacement(chosen, (venue, args.starts_at), 1, named),
-        };
+        if let Some(tour) = named.tour {
+            self.check_tour(tour, chosen, Some(args.event), 1, named.replaced)?;
+        }
 
         let showtime = match named.tour {
             Some(target) => {

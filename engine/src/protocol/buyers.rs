@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// A buyer's holds and orders in one showtime.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BuyerView {
-    /// Seats and places held and bought.
+    /// Seats and places held and bought, with those in replaced sales.
     pub taken: u32,
     /// Live holds, in order.
     pub holds: Vec<HoldId>,

@@ -111,7 +111,8 @@ pub enum ShowtimeChange {
     PassTerms(crate::PassTerms),
     /// The shared access code. Needs level 7.
     SharedCode(Option<crate::SharedCode>),
-    /// The replaced sales in the same group whose tickets count towards the limits per buyer and per address. Needs level 7.
+    /// Adds replaced sales of the same group. Their places, and those of their own former sales, count towards the limits
+    /// per buyer and per address. Needs level 7.
     FormerSales(Vec<ShowtimeId>),
 }
 

@@ -104,10 +104,28 @@ pub struct ScheduleOverlapping {
     /// See [`ScheduleAccessible::hours`].
     pub hours: Option<u32>,
     /// Whether each showtime needs a dedicated group. The group with the fewest upcoming showtimes is then
-    /// [reserved](crate::KeepGroup) for it. A draft in a different group gets a new id.
+    /// [reserved](crate::KeepGroup) for it. A draft in a different group gets a new id. From level 7, a replacement stays in
+    /// its predecessor's group unless it is [relocated](mark_as_relocated), and is dedicated only if the predecessor was.
     pub is_hot: bool,
     /// The scheduling command.
     pub planned: Planned,
+}
+
+/// In the draw secret of a relocated showtime, this marker follows 16 random bytes and precedes the former id.
+const RELOCATION_MARKER: [u8; 8] = *b"formerly";
+
+/// Stores the former id in the draw secret of a showtime that moves to another group before it has buyers. The directory
+/// thus records it atomically with the replacement. The secret keeps 128 random bits.
+pub fn mark_as_relocated(mut secret: [u8; 32], former: ShowtimeId) -> [u8; 32] {
+    secret[16..24].copy_from_slice(&RELOCATION_MARKER);
+    secret[24..].copy_from_slice(&former.0.to_be_bytes());
+    secret
+}
+
+/// The id that the showtime with this draw secret had before its last relocation.
+pub fn relocated_from(secret: &[u8; 32]) -> Option<ShowtimeId> {
+    let former = secret[16..].strip_prefix(&RELOCATION_MARKER[..])?;
+    Some(ShowtimeId(u64::from_be_bytes(former.try_into().ok()?)))
 }
 
 /// Deletes a draft.

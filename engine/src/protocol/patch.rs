@@ -59,8 +59,9 @@ impl<V: Clone + PartialEq> Patch<V> {
         }
         // Two people who make the same change do not conflict.
         let is_met = |expected: &V| {
-            let current = record.get(expected);
-            current.is_some_and(|current| current == *expected || self.values.contains(&current))
+            let is_set_again =
+                |current: &V| after.get(current).as_ref() == Some(current) && self.values.contains(current);
+            record.get(expected).is_some_and(|current| current == *expected || is_set_again(&current))
         };
         if self.expected.iter().all(is_met) { Ok(after) } else { Err(Refusal::EditConflict) }
     }

@@ -66,8 +66,8 @@ attributes! {
         past_phases: Vec<crate::SalePhase>,
         /// The end that staff gave to each promo code. It no longer counts once the code has another.
         ended_promo_codes: BTreeMap<String, Timestamp>,
-        /// See [`ShowtimeChange::FormerSales`](crate::ShowtimeChange::FormerSales).
-        former_sales: Vec<ShowtimeId>,
+        /// See [`ShowtimeChange::FormerSales`](crate::ShowtimeChange::FormerSales). It includes their own former sales.
+        former_sales: std::collections::BTreeSet<ShowtimeId>,
     }
 }
 

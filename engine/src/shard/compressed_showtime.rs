@@ -48,6 +48,7 @@ struct CompressedBuyer {
 struct Derived {
     buyers: Vec<CompressedBuyer>,
     addresses: Addresses,
+    is_former_sale: bool,
 }
 
 fn user_hash(user: UserId) -> u32 {
@@ -94,7 +95,9 @@ impl CompressedShowtime {
         user_hashes.dedup();
         let mut bytes = Vec::new();
         let mut rows = RowWriter::default();
-        put(&codec::encode(&Derived { buyers, addresses: showtime.addresses.clone() }), &mut bytes);
+        let derived =
+            Derived { buyers, addresses: showtime.addresses.clone(), is_former_sale: showtime.is_former_sale };
+        put(&codec::encode(&derived), &mut bytes);
         showtime.write_own(&mut rows);
         rows.into_rows().iter().flat_map(|row| [&row.key, &row.value]).for_each(|part| put(part, &mut bytes));
         Self {
@@ -161,7 +164,7 @@ impl CompressedShowtime {
     }
 
     fn rebuild_showtime(&self, bounds: &Bounds) -> Box<Showtime> {
-        let (Derived { buyers, addresses }, rows) = self.content();
+        let (Derived { buyers, addresses, is_former_sale }, rows) = self.content();
         let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
         let laid_out = SharedLayout { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
         let mut showtime = Box::new(
@@ -175,6 +178,7 @@ impl CompressedShowtime {
         };
         showtime.buyers.extend(buyers.into_iter().map(buyer));
         showtime.addresses = addresses;
+        showtime.is_former_sale = is_former_sale;
         showtime.step_due = Shard::compute_step_due(&showtime, showtime.free_seats_for_admission(), None);
         showtime
     }

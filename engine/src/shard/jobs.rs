@@ -73,7 +73,7 @@ impl Shard {
             ShowtimeChange::TypeSettings(version, all) => self.set_type_settings(id, *version, all, events)?,
             ShowtimeChange::InheritedQuotas(all) => self.inherit_quotas(id, all, events)?,
             ShowtimeChange::ShareCodes(former) => self.share_codes(id, *former)?,
-            ShowtimeChange::FormerSales(sales) => self.attributes.get_or_default(id).former_sales.clone_from(sales),
+            ShowtimeChange::FormerSales(sales) => self.add_former_sales(id, sales)?,
             ShowtimeChange::Phases(name, phases) => self.set_phases(id, name, phases, events)?,
             ShowtimeChange::EntryWindows(windows) => self.set_entry_windows(id, windows, events)?,
             ShowtimeChange::SeatMap(venue, version, map) => {

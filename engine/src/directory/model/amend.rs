@@ -9,6 +9,7 @@ impl Model {
         let result = match command {
             DirectoryCommand::MoveShowtime(args) => self.move_showtime(args),
             DirectoryCommand::ChangeProfile(args) => self.change_profile(args),
+            DirectoryCommand::AmendProfile(args) => self.amend_profile(args),
             DirectoryCommand::MoveShowtimeFrom(args) => self.move_showtime_from(args),
             DirectoryCommand::AmendVenue(args) => self.amend_venue(args),
             _ => return Ok(None),
@@ -86,9 +87,8 @@ impl Model {
         })
     }
 
-    fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
-        self.check_profile_texts(&args.texts)?;
-        match args.of {
+    fn require_profile_owner(&self, of: ProfileOf) -> Result<(), Refusal> {
+        match of {
             ProfileOf::Organisation(id) => drop(self.organisation(id)?),
             ProfileOf::Venue(id) if !(1..=self.venues.len() as u64).contains(&id.0) => {
                 return Err(Refusal::NoSuchVenue);
@@ -96,6 +96,25 @@ impl Model {
             ProfileOf::Event(id) if !self.events.contains_key(&id) => return Err(Refusal::NoSuchEvent),
             _ => {}
         }
+        Ok(())
+    }
+
+    fn amend_profile(&mut self, AmendProfile { change, expected }: &AmendProfile) -> Result<Outcome, Refusal> {
+        self.check_profile_texts(&change.texts)?;
+        self.check_profile_texts(expected)?;
+        self.require_profile_owner(change.of)?;
+        for (name, read) in expected {
+            let current = self.profile(change.of).remove(name).unwrap_or_default();
+            if ![Some(read), change.texts.get(name)].contains(&Some(&current)) {
+                return Err(Refusal::EditConflict);
+            }
+        }
+        self.change_profile(change)
+    }
+
+    fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
+        self.check_profile_texts(&args.texts)?;
+        self.require_profile_owner(args.of)?;
         self.profile_changes.push(args.clone());
         if self.profile(args.of).len() > 16 {
             self.profile_changes.pop();

@@ -226,8 +226,9 @@ impl Model {
         }
         check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_venue_is_free(&venue, Some(args.event), &[args.starts_at], said)?;
-        let chosen = self.choose_groups(None, 1, said.is_hot)?[0];
-        let (group, is_kept) = self.predecessor_group(&venue, args.starts_at, 1, said).unwrap_or(chosen);
+        let groups = self.choose_groups(None, 1, said.is_hot)?;
+        let chosen = self.place_replacements(groups, (&venue, &[args.starts_at]), None, said)?[0];
+        let (group, is_kept) = chosen;
         let showtime = if let Some(target) = said.tour {
             self.check_tour(target, chosen, Some(args.event), 1, &said.replaced)?;
             let tour = self.find_or_create_tour(target, chosen, args.event);

@@ -89,12 +89,10 @@ impl Model {
         if draft.event.is_none() {
             check_capacity("events", self.events.len(), self.bounds.events_max)?;
         }
-        let mut groups = self.choose_groups(Some(args.draft), count - 1, overlaps.is_hot)?;
+        let groups = self.choose_groups(Some(args.draft), count - 1, overlaps.is_hot)?;
+        let groups = self.place_replacements(groups, (&venue, &starts), Some(args.draft), overlaps)?;
         let first = groups[0];
         overlaps.tour.map(|tour| self.check_tour(tour, first, draft.event, count, &overlaps.replaced)).transpose()?;
-        for (chosen, &starts_at) in groups.iter_mut().zip(&starts) {
-            *chosen = self.predecessor_group(&venue, starts_at, count, overlaps).unwrap_or(*chosen);
-        }
 
         let event = match draft.event {
             Some(event) => event,

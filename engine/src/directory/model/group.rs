@@ -75,6 +75,10 @@ fn is_same_request(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
             (&one.beside, &one.replaced) == (&other.beside, &other.replaced)
                 && is_same_request(&unwrap_planned(&one.planned), &unwrap_planned(&other.planned))
         }
+        (DirectoryCommand::AmendProfile(one), other) => {
+            is_same_request(&DirectoryCommand::ChangeProfile(one.change.clone()), other)
+        }
+        (one, DirectoryCommand::AmendProfile(other)) => *one == DirectoryCommand::ChangeProfile(other.change.clone()),
         (one, other) => one == other,
     }
 }

@@ -8,6 +8,7 @@ use crate::*;
 pub(super) struct DeclaredOverlaps {
     is_strict: bool,
     pub(super) is_hot: bool,
+    is_relocation: bool,
     pub(super) beside: Vec<ShowtimeId>,
     pub(super) replaced: Vec<ShowtimeId>,
     pub(super) tour: Option<TourTarget>,
@@ -59,8 +60,55 @@ impl Model {
         if others.is_empty() { Ok(()) } else { Err(Refusal::VenueTaken) }
     }
 
+    /// The group of each new showtime, once replacements have followed their predecessors.
+    pub(super) fn place_replacements(
+        &self,
+        mut groups: Vec<(GroupId, bool)>,
+        (venue, starts): (&VenueRecord, &[Timestamp]),
+        draft: Option<ShowtimeId>,
+        overlaps: &DeclaredOverlaps,
+    ) -> Result<Vec<(GroupId, bool)>, Refusal> {
+        if self.level < 7 || overlaps.is_relocation {
+            for (chosen, &start) in groups.iter_mut().zip(starts).filter(|_| overlaps.tour.is_none()) {
+                *chosen = self.predecessor_group(venue, start, starts.len(), overlaps).unwrap_or(*chosen);
+            }
+            return Ok(groups);
+        }
+        let mut old = self.overlapping_showtimes(venue.venue, starts);
+        old.retain(|it| it.state == ShowtimeState::Active && it.seat_map_version == venue.seat_map_version);
+        old.retain(|it| overlaps.replaced.contains(&it.showtime));
+        let reserved = self.group_plan().kept;
+        let follow = |sales: &[ShowtimeRecord]| {
+            let group = sales.first()?.showtime.group();
+            let was_dedicated = sales.iter().any(|it| reserved.values().any(|kept| kept.showtime == it.showtime));
+            sales.iter().all(|it| it.showtime.group() == group).then_some((group, overlaps.is_hot && was_dedicated))
+        };
+        if overlaps.tour.is_some() {
+            groups[0] = follow(&old).unwrap_or(groups[0]);
+            return Ok(groups);
+        }
+        for (chosen, &start) in groups.iter_mut().zip(starts) {
+            let mut own = old.clone();
+            own.retain(|it| {
+                starts.iter().all(|&other| millis_between(start, it.starts_at) <= millis_between(other, it.starts_at))
+            });
+            if !own.is_empty() {
+                let reason = "these sales are in different groups, so one showtime cannot replace them all";
+                *chosen = follow(&own).ok_or_else(|| bounds("replaces", reason))?;
+            }
+        }
+        let drafts = self.drafts.iter().map(|it| it.showtime).filter(|it| Some(*it) != draft);
+        let mut all = Vec::from_iter(self.showtimes.iter().map(|it| it.showtime).chain(drafts).map(|it| it.group()));
+        all.extend(groups.iter().map(|it| it.0));
+        let count = |group| all.iter().filter(|it| **it == group).count();
+        if old.iter().any(|it| count(it.showtime.group()) > self.bounds.group_showtimes_max) {
+            return Err(Refusal::AtCapacity { what: "showtimes of the replaced sale's group".into() });
+        }
+        Ok(groups)
+    }
+
     /// The group of the showtime that a new one replaces, if the new one stays there, and whether it is reserved for it.
-    pub(super) fn predecessor_group(
+    fn predecessor_group(
         &self,
         venue: &VenueRecord,
         starts_at: Timestamp,
@@ -95,6 +143,8 @@ impl Model {
         let before = self.showtimes.len();
         let overlaps = DeclaredOverlaps {
             is_strict: args.names_all,
+            is_relocation: matches!((&args.planned, &args.replaced[..]), (Planned::Showtime(new), &[old])
+                if relocated_from(&new.draw_secret) == Some(old)),
             is_hot: tour.map_or(args.is_hot, |it| matches!(it, TourTarget::New(Some(_)))),
             tour,
             beside: args.beside.clone(),

@@ -105,10 +105,10 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// The number of places in a showtime that count towards a buyer's limit: those of all of their ids, and those that
-    /// were ordered with their access code before it was released.
-    pub(crate) fn taken_towards_limit(&self, showtime: &Showtime, user: UserId) -> u32 {
-        let inherited = self.taken_by_former_holders(showtime.id, user);
+    /// The number of places in a showtime that count towards a buyer's limit in the sale `id`: those of all of their ids,
+    /// and those that were ordered with their access code before it was released.
+    pub(crate) fn taken_towards_limit(&self, id: ShowtimeId, showtime: &Showtime, user: UserId) -> u32 {
+        let inherited = self.taken_by_former_holders(id, showtime.id, user);
         if self.identity.merged_into.is_empty() {
             return inherited.saturating_add(showtime.taken_by(user));
         }

@@ -21,8 +21,8 @@ impl Shard {
         }
     }
 
-    /// The number of places in a showtime that former holders of a buyer's access codes have ordered.
-    pub(in crate::shard) fn taken_by_former_holders(&self, id: ShowtimeId, user: UserId) -> u32 {
+    /// The number of places in `sale` that were ordered by former holders of the access codes that a buyer uses for `id`.
+    pub(in crate::shard) fn taken_by_former_holders(&self, id: ShowtimeId, sale: ShowtimeId, user: UserId) -> u32 {
         if self.identity.released_orders.is_empty() {
             return 0;
         }
@@ -43,7 +43,8 @@ impl Shard {
             }
         }
         let orders = orders.into_iter().filter_map(|order| self.order(order).ok());
-        let of_others = orders.filter(|order| order.showtime == id && self.identity.canonical_id(order.user) != buyer);
+        let of_others =
+            orders.filter(|order| order.showtime == sale && self.identity.canonical_id(order.user) != buyer);
         of_others.map(places_of).fold(0, u32::saturating_add)
     }
 

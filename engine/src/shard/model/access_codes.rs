@@ -110,7 +110,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn taken_by_former_holders(&self, id: ShowtimeId, user: UserId) -> u32 {
+    pub(super) fn taken_by_former_holders(&self, id: ShowtimeId, sale: ShowtimeId, user: UserId) -> u32 {
         let ids = self.linked_users(user);
         let codes = &self.identity.codes;
         let mut inherited = BTreeSet::<OrderId>::new();
@@ -124,7 +124,7 @@ impl Model {
         }
         let counts = |order: &&OrderView| {
             let is_live = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
-            is_live && order.showtime == id && inherited.contains(&order.order) && !ids.contains(&order.user)
+            is_live && order.showtime == sale && inherited.contains(&order.order) && !ids.contains(&order.user)
         };
         self.orders.iter().filter(counts).map(|order| super::count_places(&order.places)).sum()
     }

@@ -91,7 +91,7 @@ impl Model {
     ) -> Result<(), Refusal> {
         self.check_tour_limit(id, user, more, returned)?;
         let max = self.shows[&id].sale.seats_per_buyer_max;
-        let taken = self.taken_towards_limit(id, user);
+        let taken = self.with_former_sales(id).into_iter().map(|sale| self.taken_towards_limit(id, sale, user)).sum();
         if taken + more > max + returned { Err(Refusal::BuyerLimit { max, taken }) } else { Ok(()) }
     }
 
@@ -126,13 +126,13 @@ impl Model {
         if let Some(tour) = self.tour_of(id)
             && let TourLimit { seats_max: Some(max), counts_addresses: true } = self.tours[&tour].limit
         {
-            let taken = self.dates(tour).into_iter().map(|date| self.taken_by_address(date, email)).sum();
+            let taken = self.sales_of_tour(tour).into_iter().map(|sale| self.taken_by_address(sale, email)).sum();
             if taken + count_places(places) > max {
                 return Err(Refusal::AddressLimit { max, taken });
             }
         }
         let max = self.shows[&id].sale.seats_per_buyer_max;
-        let taken = self.taken_by_address(id, email);
+        let taken = self.with_former_sales(id).into_iter().map(|sale| self.taken_by_address(sale, email)).sum();
         if self.shows[&id].counts_addresses && taken + count_places(places) > max {
             return Err(Refusal::AddressLimit { max, taken });
         }

@@ -240,9 +240,10 @@ impl Model {
         self.with_merged_guests(self.owning_account(user))
     }
 
-    pub(super) fn taken_towards_limit(&self, id: ShowtimeId, user: UserId) -> u32 {
-        let own: u32 = self.linked_users(user).into_iter().map(|user| self.taken(id, user)).sum();
-        own + self.taken_by_former_holders(id, user)
+    /// The places in `sale` that count towards a limit of the sale `id`.
+    pub(super) fn taken_towards_limit(&self, id: ShowtimeId, sale: ShowtimeId, user: UserId) -> u32 {
+        let own: u32 = self.linked_users(user).into_iter().map(|user| self.taken(sale, user)).sum();
+        own + self.taken_by_former_holders(id, sale, user)
     }
 
     /// An account's user ids, with the most relevant one for this showtime first.

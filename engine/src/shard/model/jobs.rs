@@ -56,49 +56,7 @@ impl Model {
             if self.jobs.done.iter().any(|it| (it.0, it.1) == (id, change.kind()) && it.2 >= job) {
                 continue;
             }
-            let result = match *change {
-                ShowtimeChange::SaleEnd(at) if self.shows[&id].state == QueueState::Closed => {
-                    Some(self.move_closed_end(id, at))
-                }
-                ShowtimeChange::LimitedTicketTypes(version, ref types) => {
-                    Some(self.set_limited_types(id, version, types, Vec::new()))
-                }
-                ShowtimeChange::TypeSettings(version, ref all) => {
-                    let types = Vec::from_iter(all.iter().map(|it| (it.ticket_type.clone(), it.limits)));
-                    let tiers = all.iter().enumerate().filter_map(|(index, it)| Some((index, it.is_tier?)));
-                    Some(self.set_limited_types(id, version, &types, tiers.collect()))
-                }
-                ShowtimeChange::InheritedQuotas(ref all) => {
-                    self.show_mut(id).options.inherited_quotas.clone_from(all);
-                    self.emit_for(id, Event::PricingChanged);
-                    None
-                }
-                ShowtimeChange::PassTerms(terms) => Some(self.set_pass_terms(id, terms)),
-                ShowtimeChange::ShareCodes(former) => Some(self.share_codes(id, former)),
-                ShowtimeChange::Phases(ref name, ref phases) => Some(self.set_phases(id, name, phases)),
-                ShowtimeChange::EntryWindows(ref windows) => Some(self.set_entry_windows(id, windows)),
-                ShowtimeChange::SeatMap(venue, version, ref map) => {
-                    Some(self.correct_seat_map(id, venue, version, map))
-                }
-                _ => change.to_command(id).map(|command| self.execute(&command)),
-            };
-            match (result, change) {
-                (Some(Err(refusal)), _) => refused.push((index, refusal)),
-                (_, ShowtimeChange::PromoCode(promo, uses)) => {
-                    self.jobs.inherited_uses.remove(&(id, promo.code.clone()));
-                    let left = promo.uses_max.map_or(u32::MAX / 2, |max| max - self.uses(id, &promo.code));
-                    self.jobs.inherited_uses.insert((id, promo.code.clone()), left.min(*uses));
-                }
-                (_, ShowtimeChange::Replace) => {
-                    self.jobs.replaced.insert(id);
-                    if self.level >= 7 {
-                        self.end_waiting(id);
-                    }
-                }
-                (_, ShowtimeChange::ResetScans) => self.reset_scans(id),
-                (_, ShowtimeChange::JoinTour) => self.join_tour(id),
-                _ => {}
-            }
+            refused.extend(self.apply_change(id, change).err().map(|refusal| (index, refusal)));
         }
         for kind in changes.iter().map(ShowtimeChange::kind) {
             if job != ApplyChanges::NO_JOB && refused.iter().all(|(index, _)| changes[*index as usize].kind() != kind) {
@@ -106,6 +64,56 @@ impl Model {
             }
         }
         Ok(Outcome::ChangesApplied { refused })
+    }
+
+    pub(super) fn apply_change(&mut self, id: ShowtimeId, change: &ShowtimeChange) -> Result<(), Refusal> {
+        let result = match *change {
+            ShowtimeChange::SaleEnd(at) if self.shows[&id].state == QueueState::Closed => {
+                Some(self.move_closed_end(id, at))
+            }
+            ShowtimeChange::LimitedTicketTypes(version, ref types) => {
+                Some(self.set_limited_types(id, version, types, Vec::new()))
+            }
+            ShowtimeChange::TypeSettings(version, ref all) => {
+                let types = Vec::from_iter(all.iter().map(|it| (it.ticket_type.clone(), it.limits)));
+                let tiers = all.iter().enumerate().filter_map(|(index, it)| Some((index, it.is_tier?)));
+                Some(self.set_limited_types(id, version, &types, tiers.collect()))
+            }
+            ShowtimeChange::InheritedQuotas(ref all) => {
+                self.show_mut(id).options.inherited_quotas.clone_from(all);
+                self.emit_for(id, Event::PricingChanged);
+                None
+            }
+            ShowtimeChange::PassTerms(terms) => Some(self.set_pass_terms(id, terms)),
+            ShowtimeChange::ShareCodes(former) => Some(self.share_codes(id, former)),
+            ShowtimeChange::FormerSales(ref sales) => Some(self.add_former_sales(id, sales)),
+            ShowtimeChange::OwnTaxRate(ref own) => Some(self.set_own_tax(id, own.as_ref())),
+            ShowtimeChange::LimitedPromoCode(ref promo, ref limits) => {
+                Some(self.put_limited_promo_code(id, promo, limits))
+            }
+            ShowtimeChange::Phases(ref name, ref phases) => Some(self.set_phases(id, name, phases)),
+            ShowtimeChange::EntryWindows(ref windows) => Some(self.set_entry_windows(id, windows)),
+            ShowtimeChange::SeatMap(venue, version, ref map) => Some(self.correct_seat_map(id, venue, version, map)),
+            _ => change.to_command(id).map(|command| self.execute(&command)),
+        };
+        match (result, change) {
+            (Some(Err(refusal)), _) => return Err(refusal),
+            (_, ShowtimeChange::PromoCode(promo, uses)) => {
+                self.jobs.inherited_uses.remove(&(id, promo.code.clone()));
+                let left = promo.uses_max.map_or(u32::MAX / 2, |max| max - self.uses(id, &promo.code));
+                self.jobs.inherited_uses.insert((id, promo.code.clone()), left.min(*uses));
+            }
+            (_, ShowtimeChange::Replace) => {
+                self.jobs.replaced.insert(id);
+                if self.level >= 7 {
+                    self.end_waiting(id);
+                }
+            }
+            (_, ShowtimeChange::ResetScans) => self.reset_scans(id),
+            (_, ShowtimeChange::JoinTour) => self.join_tour(id),
+            _ => {}
+        }
+        Ok(())
     }
 
     fn move_closed_end(&mut self, id: ShowtimeId, at: Timestamp) -> Result<Outcome, Refusal> {

@@ -5,7 +5,7 @@
 //! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
 //! [`passes`], [`visits`], [`jobs`], [`pricing`], [`options`], [`corrections`],
 //! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`], [`tours`],
-//! [`ballots`], [`pass_terms`] and
+//! [`ballots`], [`pass_terms`], [`settings`] and
 //! [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -38,6 +38,7 @@ mod relays;
 mod reversals;
 mod rooms;
 mod sale;
+mod settings;
 mod shop_data;
 mod show;
 mod tours;
@@ -457,6 +458,7 @@ impl Model {
             Self::execute_rooms,
             Self::execute_jobs,
             Self::execute_tours,
+            Self::execute_settings,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -65,12 +65,17 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "changes of prices".into() });
         }
         self.show_mut(id).options.phases = phases.to_vec();
+        self.show_mut(id).settings.phase_name = name.to_owned();
         self.emit_for(id, Event::PricingChanged);
         Ok(Outcome::Done)
     }
 
     pub(super) fn begin_phase(&mut self, showtime: ShowtimeId) {
         let phase = self.show_mut(showtime).options.phases.remove(0);
+        if self.level >= 7 {
+            self.remember_phase(showtime, &phase);
+        }
+        self.show_mut(showtime).settings.phase_name.clone_from(&phase.name);
         let mut prices = self.shows[&showtime].prices.clone();
         phase.prices.iter().for_each(|(category, &amount)| prices[usize::from(category.0)].amount = amount);
         if self.require_not_cancelled(showtime).is_ok() {
@@ -110,6 +115,23 @@ impl Model {
             self.emit_for(showtime, Event::PricingChanged);
         }
         Ok(Outcome::Done)
+    }
+
+    pub(super) fn type_settings(&self, id: ShowtimeId) -> Vec<TypeSettings> {
+        let settings = |(index, ticket_type)| TypeSettings {
+            ticket_type,
+            limits: self.limits_of(id, TicketTypeId(index as u8 + 1)),
+            is_tier: self.shows[&id].options.tiers.iter().find(|it| it.0 == index).map(|it| it.1),
+        };
+        self.pricing_options(id).types.into_iter().enumerate().map(settings).collect()
+    }
+
+    /// The used quota of each type that has used any.
+    pub(super) fn used_quotas(&self, id: ShowtimeId) -> BTreeMap<TicketTypeId, u32> {
+        let options = &self.shows[&id].options;
+        let types =
+            options.limits.iter().map(|it| it.0).chain(options.inherited_quotas.iter().map(|it| it.ticket_type));
+        types.map(|it| (it, self.quota_used(id, it, &mut BTreeSet::new()))).filter(|it| it.1 > 0).collect()
     }
 
     fn count_tickets(&self, order: &OrderView, ticket_type: TicketTypeId) -> u32 {

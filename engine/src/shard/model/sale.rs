@@ -98,6 +98,7 @@ impl Model {
         let id = args.showtime;
         let commitment = Sha256::digest(args.draw_secret).into();
         self.shows.insert(id, ModelShowtime::new(args));
+        self.show_mut(id).settings.created_at_level = if self.level >= 6 { self.level } else { 1 };
         if self.queue_of(id) != id {
             self.show_mut(id).sale = args.sale.with_queue_of(&Sale::default());
         }

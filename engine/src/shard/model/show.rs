@@ -81,6 +81,7 @@ pub(crate) struct ModelShowtime {
     /// Removed seats that an order still has.
     pub(super) pending_removals: Vec<SeatId>,
     pub(super) options: super::options::ModelOptions,
+    pub(super) settings: super::settings::ModelSettings,
     /// The prices for new holds. `earlier_prices` has the prices before each change.
     pub(crate) prices: Vec<Money>,
     pub(super) earlier_prices: Vec<EarlierPrices>,
@@ -169,6 +170,7 @@ impl ModelShowtime {
             seat_map: created.seat_map.clone(),
             pending_removals: Vec::new(),
             options: Default::default(),
+            settings: Default::default(),
             sale: created.sale.clone(),
             state: QueueState::Scheduled,
             message: None,

@@ -5,6 +5,7 @@ use super::show::{ModelShowtime, ModelTicketState};
 use super::validation::bounds;
 use super::{Model, ModelHold};
 use crate::*;
+use std::collections::BTreeSet;
 
 #[derive(Debug, Clone)]
 pub(crate) struct ModelTour {
@@ -248,8 +249,13 @@ impl Model {
         self.next_round(tour).is_none() && self.calling_round(tour).is_some_and(|it| !self.ballots.contains_key(&it))
     }
 
+    /// The dates and the sales that they have replaced.
+    pub(super) fn sales_of_tour(&self, tour: TourId) -> BTreeSet<ShowtimeId> {
+        self.dates(tour).into_iter().flat_map(|date| self.with_former_sales(date)).collect()
+    }
+
     pub(crate) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {
-        self.dates(tour).into_iter().map(|date| self.taken_towards_limit(date, user)).sum()
+        self.sales_of_tour(tour).into_iter().map(|sale| self.taken_towards_limit(tour.first_round(), sale, user)).sum()
     }
 
     pub(super) fn check_tour_limit(

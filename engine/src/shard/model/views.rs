@@ -224,8 +224,10 @@ impl Model {
     pub(crate) fn buyer_view(&self, id: ShowtimeId, user: UserId) -> BuyerView {
         let holds = self.holds.iter().filter(|(_, hold)| hold.showtime == id && hold.user == user);
         let orders = self.orders.iter().filter(|order| order.showtime == id && order.user == user);
+        let earlier =
+            self.shows[&id].settings.former_sales.iter().map(|&sale| self.taken_towards_limit(id, sale, user));
         BuyerView {
-            taken: self.taken(id, user),
+            taken: self.taken(id, user) + earlier.sum::<u32>(),
             holds: holds.map(|(id, _)| *id).collect(),
             orders: orders.map(|order| order.order).collect(),
         }

@@ -15,7 +15,7 @@ pub(in crate::shard) fn places_of(order: &OrderView) -> u32 {
 }
 
 impl Shard {
-    /// Counts a showtime's ordered places by normalised email address. Empty if the sale has no per-address limit.
+    /// Counts a showtime's ordered places by normalised email address. Empty if no limit per address needs them.
     pub(in crate::shard) fn count_places_by_address(&self, showtime: &Showtime) -> Addresses {
         let mut addresses = Addresses::new();
         if showtime.tracks_addresses() {
@@ -32,6 +32,24 @@ impl Shard {
         addresses
     }
 
+    /// Counts a replaced sale's places by address from now on. This reads its orders once.
+    pub(in crate::shard) fn start_tracking_addresses(&mut self, id: ShowtimeId) {
+        let Some(showtime) = self.showtimes.get(&id).filter(|it| !it.is_former_sale) else { return };
+        let was_tracking = showtime.tracks_addresses();
+        self.showtime_mut(id).is_former_sale = true;
+        if !was_tracking {
+            self.showtime_mut(id).addresses = self.count_places_by_address(&self.showtimes[&id]);
+        }
+    }
+
+    /// The number of places that were ordered with an address in these sales.
+    pub(in crate::shard) fn taken_by_address<'a>(&self, sales: impl Iterator<Item = &'a Showtime>, email: &str) -> u32 {
+        let rules = self.state.rules();
+        let sales = sales.filter(|sale| !sale.addresses.is_empty());
+        let counts = sales.filter_map(|sale| sale.addresses.get(&sale.address_key(email, rules)));
+        counts.copied().fold(0, u32::saturating_add)
+    }
+
     /// Refuses more places for an address than the sale allows.
     pub(in crate::shard) fn check_address_limit(&self, id: ShowtimeId, email: &str, more: u32) -> Result<(), Refusal> {
         let showtime = self.showtime(id)?;
@@ -39,7 +57,7 @@ impl Shard {
         if !showtime.counts_addresses() {
             return Ok(());
         }
-        let taken = showtime.addresses.get(&showtime.address_key(email, self.state.rules())).copied().unwrap_or(0);
+        let taken = self.taken_by_address([showtime].into_iter().chain(self.former_sales(id)), email);
         let max = showtime.sale().seats_per_buyer_max;
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
     }
@@ -89,6 +107,10 @@ impl Shard {
     pub(in crate::shard) fn load_addresses(&mut self) {
         self.load_note_index();
         self.notifications.load_contact_index();
+        let former_sales = self.all_former_sales();
+        for (id, showtime) in self.showtimes.iter_mut_for_load() {
+            showtime.is_former_sale = former_sales.contains(&id);
+        }
         let counted = self.showtimes.iter().filter(|(_, showtime)| showtime.tracks_addresses());
         let addresses: BTreeMap<ShowtimeId, Addresses> =
             counted.map(|(&id, showtime)| (id, self.count_places_by_address(showtime))).collect();

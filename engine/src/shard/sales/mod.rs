@@ -4,6 +4,7 @@ mod amend_sale;
 mod cancel_showtime;
 mod change_settings;
 pub(crate) mod create_showtime;
+mod former_sales;
 mod phases;
 mod set_prices;
 mod settings_view;

@@ -74,6 +74,8 @@ pub(crate) struct Showtime {
     pub(super) temporary: OptionalField<Temporary>,
     /// The number of ordered places per email address. Derived.
     pub(super) addresses: Addresses,
+    /// Whether its places count towards the limits of a sale that replaced it. Derived.
+    pub(super) is_former_sale: bool,
     /// The total extension granted to each session, by ticket number.
     pub(crate) session_extensions: Table<Millis>,
     /// The queue tickets that ever had a hold, by number.
@@ -184,6 +186,7 @@ impl Showtime {
             closing: OptionalField::default(),
             temporary: OptionalField::default(),
             addresses: Addresses::new(),
+            is_former_sale: false,
             session_extensions: Table::default(),
             tickets_that_held: Table::default(),
             is_new: false,

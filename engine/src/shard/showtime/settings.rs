@@ -65,9 +65,10 @@ impl Showtime {
         self.counts_addresses.get().is_some()
     }
 
-    /// Whether places are counted by address. A tour's dates always count them, so that its limit can change in one step.
+    /// Whether places are counted by address. A tour's dates and former sales always count them, so that a limit can
+    /// change in one step.
     pub(crate) fn tracks_addresses(&self) -> bool {
-        self.counts_addresses() || self.id.tour().is_some()
+        self.counts_addresses() || self.id.tour().is_some() || self.is_former_sale
     }
 
     pub(crate) fn set_counts_addresses(&mut self, counts: bool) {

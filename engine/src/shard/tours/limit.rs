@@ -3,6 +3,7 @@
 use crate::shard::Shard;
 use crate::shard::showtime::Showtime;
 use crate::{Refusal, ShowtimeId, TourId, TourLimit, UserId};
+use std::collections::BTreeMap;
 
 impl Shard {
     fn limit_of(&self, id: ShowtimeId) -> Option<(TourId, TourLimit)> {
@@ -12,8 +13,19 @@ impl Shard {
 
     /// The number of places that a buyer holds or has bought on all dates, across all of their ids.
     pub(super) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {
-        let dates = self.showtimes.range(tour.date_ids());
-        dates.map(|date| self.taken_towards_limit(date, user)).fold(0, u32::saturating_add)
+        let dates = self.showtimes.range(tour.date_ids()).chain(self.former_sales_outside(tour));
+        dates.map(|date| self.taken_towards_limit(tour.first_round(), date, user)).fold(0, u32::saturating_add)
+    }
+
+    /// The sales that a tour's dates have replaced, each once. A replaced date is still one of the dates.
+    fn former_sales_outside(&self, tour: TourId) -> impl Iterator<Item = &Showtime> {
+        let all = self.former_sales_in(tour.date_ids()).filter(|sale| sale.id.tour() != Some(tour));
+        all.map(|sale| (sale.id, sale)).collect::<BTreeMap<_, _>>().into_values()
+    }
+
+    /// The number of a buyer's places in the sales that a showtime has replaced.
+    pub(super) fn taken_in_former_sales(&self, id: ShowtimeId, user: UserId) -> u32 {
+        self.former_sales(id).map(|sale| self.taken_towards_limit(id, sale, user)).fold(0, u32::saturating_add)
     }
 
     /// Refuses `more` places in exchange for `returned` ones, if they exceed the limit of the showtime or of its tour.
@@ -26,7 +38,8 @@ impl Shard {
     ) -> Result<(), Refusal> {
         self.check_tour_limit(showtime.id, user, more, returned)?;
         let max = showtime.sale().seats_per_buyer_max;
-        check_places(self.taken_towards_limit(showtime, user), more, returned, max)
+        let own = self.taken_towards_limit(showtime.id, showtime, user);
+        check_places(own.saturating_add(self.taken_in_former_sales(showtime.id, user)), more, returned, max)
     }
 
     pub(in crate::shard) fn check_tour_limit(
@@ -52,7 +65,8 @@ impl Shard {
         };
         let address = date.address_key(email, self.state.rules());
         let counts = self.showtimes.range(tour.date_ids()).filter_map(|date| date.addresses.get(&address));
-        let taken = counts.copied().fold(0, u32::saturating_add);
+        let earlier = self.taken_by_address(self.former_sales_outside(tour), email);
+        let taken = counts.copied().fold(earlier, u32::saturating_add);
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
     }
 }

@@ -57,7 +57,7 @@ impl Shard {
         view.orders.sort_unstable();
         view.taken = match self.tour_of_round(showtime.id) {
             Some(tour) => self.taken_in_tour(tour, user),
-            None => showtime.taken_by(user),
+            None => showtime.taken_by(user).saturating_add(self.taken_in_former_sales(showtime.id, user)),
         };
         view
     }
