@@ -84,6 +84,11 @@ impl Account {
             AccountChange::Wish(preferences) => {
                 self.wishes = check_preferences(preferences).map(|()| preferences.clone())?
             }
+            AccountChange::PatchPreferences(patch) => {
+                let preferences = patch.apply(&self.wishes)?;
+                check_preferences(&preferences)?;
+                self.wishes = preferences;
+            }
             &AccountChange::PutLink(purpose, secret, to) => self.put_link(purpose, secret, to, now)?,
             &AccountChange::UseGrant(secret) => self.use_link(Purpose::Grant, secret)?,
             &AccountChange::Confirm(link) => {

@@ -198,6 +198,8 @@ pub enum SettingsChange {
     PromoCode(String, Patch<PromoValue>),
     /// Ends a promo code now, unless it is missing or has ended. A copy of the showtime does not get it.
     EndPromoCode(String),
+    /// Adds a promo code. It is refused with `AlreadyExists` if the showtime has that code with other settings.
+    CreatePromoCode(String, PromoSettings),
 }
 
 impl ChangeSettings {
@@ -209,7 +211,7 @@ impl ChangeSettings {
             SettingsChange::PromoCode(code, patch) => {
                 SettingsChange::PromoCode(code.clone(), patch.without_expectations())
             }
-            SettingsChange::EndPromoCode(_) => self.change.clone(),
+            SettingsChange::EndPromoCode(_) | SettingsChange::CreatePromoCode(..) => self.change.clone(),
         };
         Self { showtime: self.showtime, change }
     }

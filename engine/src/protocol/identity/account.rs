@@ -2,7 +2,10 @@
 
 use crate::email_address::{is_plain, keeps_domain};
 use crate::mailbox::{inbox, mailbox};
-use crate::{Denial, Fingerprint, GroupId, LanguageCode, Millis, Timestamp, UserId, canonical_email, fingerprint};
+use crate::protocol::patch::patchable;
+use crate::{
+    Denial, Fingerprint, GroupId, LanguageCode, Millis, Patch, Timestamp, UserId, canonical_email, fingerprint,
+};
 use serde::{Deserialize, Serialize};
 
 /// The maximum lifetime of a session. An account whose email address is never confirmed expires after the same time.
@@ -121,17 +124,18 @@ impl Account {
     }
 }
 
-/// A user's name, language and email preferences.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AccountPreferences {
-    /// At most 400 bytes.
-    pub name: String,
-    /// The language of emails.
-    pub language: LanguageCode,
-    /// Whether to send a reminder the day before a showtime.
-    pub reminders: bool,
-    /// Whether to send organisers' announcements.
-    pub messages: bool,
+patchable! {
+    /// A user's name, language and email preferences. Accounts store it, so it cannot get another field.
+    pub struct AccountPreferences => PreferenceValue {
+        /// At most 400 bytes.
+        name: String => Name;
+        /// The language of emails.
+        language: LanguageCode => Language;
+        /// Whether to send a reminder the day before a showtime.
+        reminders: bool => Reminders;
+        /// Whether to send organisers' announcements.
+        messages: bool => Messages;
+    }
 }
 
 /// An Argon2id password hash, with a parallelism of 1.
@@ -438,6 +442,8 @@ pub enum AccountChange {
     SetCredentialId(Vec<u8>),
     /// Removes the authenticator, passkeys and recovery codes, and ends all sessions and links. Requires level 4.
     ResetFactors,
+    /// Changes some of the preferences. Requires level 7.
+    PatchPreferences(Patch<PreferenceValue>),
 }
 
 /// An email to an account's owner. The relay generates any link secret, so that secrets never enter the log.

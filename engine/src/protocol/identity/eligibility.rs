@@ -180,7 +180,11 @@ pub enum IdentityCommand {
 
 impl IdentityCommand {
     pub(crate) fn is_level_7(&self) -> bool {
-        matches!(self, Self::Notify(_, crate::AccountNotice::KeysNeedReview(_) | crate::AccountNotice::RoomEnded(..)))
+        matches!(
+            self,
+            Self::Notify(_, crate::AccountNotice::KeysNeedReview(_) | crate::AccountNotice::RoomEnded(..))
+                | Self::Change(_, AccountChange::PatchPreferences(_))
+        )
     }
 
     pub(crate) fn is_level_6(&self) -> bool {

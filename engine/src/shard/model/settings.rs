@@ -29,6 +29,7 @@ impl Model {
             SettingsChange::Round(patch) => copy.patch_round(id, patch)?,
             SettingsChange::PromoCode(code, patch) => copy.patch_promo_code(id, code, patch)?,
             SettingsChange::EndPromoCode(code) => copy.end_promo_code(id, code)?,
+            SettingsChange::CreatePromoCode(code, settings) => copy.create_promo_code(id, code, settings)?,
         }
         *self = copy;
         Ok(Some(Outcome::Done))
@@ -59,6 +60,16 @@ impl Model {
         let promo = self.pricing.codes.get(&(id, code.to_owned()));
         let promo = promo.ok_or_else(|| bounds("code", "the showtime has no such promo code"))?;
         let (promo, limits) = patch.apply(&PromoSettings::new(promo, limits))?.into_stored(code);
+        self.put_limited_promo_code(id, &promo, &limits).map(drop)
+    }
+
+    fn create_promo_code(&mut self, id: ShowtimeId, code: &str, settings: &PromoSettings) -> Result<(), Refusal> {
+        let limits = self.seated_show(id)?.settings.promo_limits.get(code);
+        if self.pricing.codes.get(&(id, code.to_owned())).is_some_and(|it| PromoSettings::new(it, limits) != *settings)
+        {
+            return Err(Refusal::AlreadyExists);
+        }
+        let (promo, limits) = settings.clone().into_stored(code);
         self.put_limited_promo_code(id, &promo, &limits).map(drop)
     }
 

@@ -4,8 +4,8 @@ use crate::group_state::Events;
 use crate::protocol::validation::{check_accessible_hours, check_transfer_terms};
 use crate::shard::Shard;
 use crate::{
-    ChangeSettings, Outcome, Patch, PromoValue, Refusal, SaleAmendment, SetPrices, SetWaitlistTerms, SettingValue,
-    SettingsChange, ShowtimeChange, ShowtimeId, ShowtimeSettings, SizeArea,
+    ChangeSettings, Outcome, Patch, PromoSettings, PromoValue, Refusal, SaleAmendment, SetPrices, SetWaitlistTerms,
+    SettingValue, SettingsChange, ShowtimeChange, ShowtimeId, ShowtimeSettings, SizeArea,
 };
 
 impl Shard {
@@ -16,6 +16,7 @@ impl Shard {
             SettingsChange::Round(patch) => self.patch_round(id, patch, events)?,
             SettingsChange::PromoCode(code, patch) => self.patch_promo_code(id, code, patch, events)?,
             SettingsChange::EndPromoCode(code) => self.end_promo_code(id, code, events)?,
+            SettingsChange::CreatePromoCode(code, settings) => self.create_promo_code(id, code, settings, events)?,
         }
         Ok(Outcome::Done)
     }
@@ -76,6 +77,22 @@ impl Shard {
             ShowtimeChange::OwnTaxRate(own) => self.check_own_tax_rate(own.as_ref()),
             _ => Ok(()),
         }
+    }
+
+    fn create_promo_code(
+        &mut self,
+        id: ShowtimeId,
+        code: &str,
+        settings: &PromoSettings,
+        events: &mut Events,
+    ) -> Result<(), Refusal> {
+        self.seated_showtime(id)?;
+        if self.promo_settings(id, code).is_some_and(|known| known != *settings) {
+            return Err(Refusal::AlreadyExists);
+        }
+
+        let (promo, limits) = settings.clone().into_stored(code);
+        self.put_limited_promo_code(id, &promo, &limits, events)
     }
 
     fn patch_promo_code(
