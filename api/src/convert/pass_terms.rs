@@ -3,7 +3,9 @@
 use crate::bodies::check_in::{OfflineNamesBody, ScanVerdictName};
 use crate::bodies::pass_terms::{PassTermsBody, PassTermsPatch, TransferPolicyName};
 use crate::time::Time;
-use vestibule_engine::{LeadBooker, PassRules, PassTerms, Refusal, ScanVerdict, ShowtimeId, TransferPolicy};
+use vestibule_engine::{
+    LeadBooker, PassRules, PassTerms, Patch, Refusal, ScanVerdict, SettingValue, ShowtimeId, TransferPolicy,
+};
 
 impl PassTermsBody {
     /// `None` if the terms restrict nothing.
@@ -35,20 +37,25 @@ fn policy_fields(policy: TransferPolicy) -> (TransferPolicyName, Option<u32>) {
 }
 
 impl PassTermsPatch {
-    /// The terms after the change.
-    pub fn apply(&self, before: PassRules) -> Result<PassTerms, Refusal> {
-        let before = before.terms;
-        let (policy_before, hours_before) = policy_fields(before.transfers);
-        let transfers = match (self.transfers.unwrap_or(policy_before), self.transfer_hours) {
-            (TransferPolicyName::Always, None) => Some(TransferPolicy::Always),
-            (TransferPolicyName::Never, None) => Some(TransferPolicy::Never),
-            (TransferPolicyName::FromHours, hours) => hours.or(hours_before).map(TransferPolicy::FromHours),
-            (_, Some(_)) => None,
-        };
-        let reason = "it is required if transfers is fromHours, and not accepted otherwise";
-        let transfers = transfers.ok_or_else(|| Refusal::out_of_bounds("transferHours", reason))?;
-        let code_hours = self.code_hours.unwrap_or(before.code_hours);
-        Ok(PassTerms { transfers, code_hours, checks_names: self.check_names.unwrap_or(before.checks_names) })
+    /// The patch that this body makes. `transfers` and `transferHours` are one setting: `before` supplies a missing half.
+    pub fn to_patch(&self, before: TransferPolicy) -> Result<Patch<SettingValue>, Refusal> {
+        let mut patch = Patch::new([]);
+        if self.transfers.is_some() || self.transfer_hours.is_some() {
+            let (policy_before, hours_before) = policy_fields(before);
+            let transfers = match (self.transfers.unwrap_or(policy_before), self.transfer_hours) {
+                (TransferPolicyName::Always, None) => Some(TransferPolicy::Always),
+                (TransferPolicyName::Never, None) => Some(TransferPolicy::Never),
+                (TransferPolicyName::FromHours, hours) => hours.or(hours_before).map(TransferPolicy::FromHours),
+                (_, Some(_)) => None,
+            };
+            let reason = "it is required if transfers is fromHours, and not accepted otherwise";
+            let transfers = transfers.ok_or_else(|| Refusal::out_of_bounds("transferHours", reason))?;
+            patch.values.push(SettingValue::PassTransfers(transfers));
+            patch.expected.push(SettingValue::PassTransfers(before));
+        }
+        patch.values.extend(self.code_hours.map(SettingValue::CodeHours));
+        patch.values.extend(self.check_names.map(SettingValue::ChecksNames));
+        Ok(patch)
     }
 }
 

@@ -3,7 +3,9 @@
 use crate::bodies::sale::{AdmissionBody, BeaconBody, SaleBody, SaleInput, SaleMethod};
 use crate::bodies::showtimes::MadeShowtime;
 use crate::time::Time;
-use vestibule_engine::{Admission, Method, Millis, Sale, SalePatch, ShowtimeId, Timestamp};
+use vestibule_engine::{
+    Admission, Method, Millis, Sale, SalePatch, SettingValue, ShowtimeId, ShowtimeSettings, Timestamp,
+};
 
 impl From<&Admission> for AdmissionBody {
     fn from(admission: &Admission) -> Self {
@@ -17,6 +19,12 @@ impl From<&Admission> for AdmissionBody {
 }
 
 impl SaleBody {
+    /// The body of a showtime's sale. Without accessible seats, it hides their hours.
+    pub fn of_showtime(settings: &ShowtimeSettings, has_accessible_seats: bool) -> Self {
+        let accessible_hours = if has_accessible_seats { settings.accessible_hours } else { None };
+        Self::new(&settings.sale(), accessible_hours).limited_by_address(settings.counts_addresses)
+    }
+
     /// `accessible_opens_hours` is a separate argument because it is not stored in `Sale`.
     pub fn new(sale: &Sale, accessible_opens_hours: Option<u32>) -> Self {
         Self {
@@ -45,6 +53,14 @@ impl SaleBody {
 }
 
 impl SaleInput {
+    /// The settings that this body gives, except the beacon, whose round also depends on the opening time.
+    pub fn values(&self) -> Vec<SettingValue> {
+        let mut values = SettingValue::of_sale_patch(&self.settings());
+        values.extend(self.accessible_opens_hours.map(SettingValue::AccessibleHours));
+        values.extend(self.limit_by_address.map(SettingValue::CountsAddresses));
+        values
+    }
+
     /// Converts to the engine's patch. Omits the beacon, whose round also depends on the opening time, and the settings
     /// that are stored separately.
     pub fn settings(&self) -> SalePatch {

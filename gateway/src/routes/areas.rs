@@ -37,6 +37,7 @@ pub(super) async fn change(
     key: IdempotencyKey,
     Body(input): Body<AreaChange>,
 ) -> ApiResult<AreaList> {
-    let written = app.inventory.size_area(caller, id, &input.area, [input.capacity, input.kept_back], &key).await?;
+    let written =
+        app.inventory.size_area(caller, id, &input.area, [input.capacity, input.kept_back], None, &key).await?;
     Ok(replayed(list(State(app), Id(id), caller).await?, written.replayed))
 }

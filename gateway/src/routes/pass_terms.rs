@@ -1,6 +1,5 @@
 //! API handlers for the terms that limit resale.
 
-use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::responses::{ApiResult, json, replayed};
@@ -27,7 +26,10 @@ pub(super) async fn change(
     key: IdempotencyKey,
     Body(input): Body<PassTermsPatch>,
 ) -> ApiResult<PassTermsBody> {
-    let terms = input.apply(app.passes.get_pass_rules(caller, id).await?).map_err(ServiceError::from)?;
-    let written = app.passes.set_pass_terms(caller, id, terms, &key).await?;
+    app.ctx.get_own_showtime(caller, id).await?;
+    let written = app
+        .sales
+        .patch_settings_with(caller, id, &key, None, &|before| Ok(input.to_patch(before.pass_transfers)?))
+        .await?;
     Ok(replayed(show(State(app), Id(id), caller).await?, written.replayed))
 }

@@ -23,7 +23,9 @@ use vestibule_api::bodies::money::{
 use vestibule_api::bodies::orders::{OrderBody, PaidBody, PaymentInput, PaymentMethod};
 use vestibule_api::bodies::settings::TransferTermsPatch;
 use vestibule_api::time::Time;
-use vestibule_engine::{BY_CASH, BY_TRANSFER, OrderId, PaymentId, ShowtimeId, Tender, TransferTerms};
+use vestibule_engine::{
+    BY_CASH, BY_TRANSFER, OrderId, Patch, PaymentId, SettingValue, ShowtimeId, ShowtimeSettings, Tender,
+};
 use vestibule_payments::Status;
 use vestibule_payments::sandbox::Choice;
 
@@ -207,11 +209,12 @@ pub(super) async fn transfer_terms(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> ApiResult<TransferTermsBody> {
-    let (terms, _) = app.bank_transfers.get_transfer_terms(caller, id).await?;
-    json(
-        StatusCode::OK,
-        &TransferTermsBody { days: terms.map(|it| it.days), until: terms.map(|it| Time::from(it.until)) },
-    )
+    app.ctx.get_own_showtime(caller, id).await?;
+    json(StatusCode::OK, &transfer_terms_body(&app.ctx.read_settings(id).await?.settings))
+}
+
+fn transfer_terms_body(settings: &ShowtimeSettings) -> TransferTermsBody {
+    TransferTermsBody { days: settings.transfer_days, until: settings.transfers_until.map(Time::from) }
 }
 
 pub(super) async fn offer_transfer(
@@ -221,8 +224,9 @@ pub(super) async fn offer_transfer(
     key: IdempotencyKey,
     Body(input): Body<TransferTermsInput>,
 ) -> ApiResult<()> {
-    let terms = TransferTerms { days: input.days, until: input.until.into() };
-    let written = app.bank_transfers.offer_transfer(caller, id, &key, Some(terms)).await?;
+    app.ctx.get_own_showtime(caller, id).await?;
+    let values = [SettingValue::TransferDays(Some(input.days)), SettingValue::TransfersUntil(Some(input.until.into()))];
+    let written = app.sales.patch_settings(caller, id, &key, Patch::new(values)).await?;
     Ok(replayed(no_content(), written.replayed))
 }
 
@@ -231,15 +235,21 @@ pub(super) async fn change_transfer_terms(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(patch): Body<TransferTermsPatch>,
+    Body(input): Body<TransferTermsPatch>,
 ) -> ApiResult<TransferTermsBody> {
-    let (before, _) = app.bank_transfers.get_transfer_terms(caller, id).await?;
-    let missing = |field| out_of_bounds(field, "required, because this sale does not offer transfers yet");
-    let days = patch.days.or(before.map(|it| it.days)).ok_or_else(|| missing("days"))?;
-    let until = patch.until.map(Into::into).or(before.map(|it| it.until)).ok_or_else(|| missing("until"))?;
-    let written = app.bank_transfers.offer_transfer(caller, id, &key, Some(TransferTerms { days, until })).await?;
-    let body = TransferTermsBody { days: Some(days), until: Some(Time::from(until)) };
-    Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
+    app.ctx.get_own_showtime(caller, id).await?;
+    let build = |before: &ShowtimeSettings| {
+        let missing = |field| out_of_bounds(field, "required, because this sale does not offer transfers yet");
+        input.days.or(before.transfer_days).ok_or_else(|| missing("days"))?;
+        input.until.map(Into::into).or(before.transfers_until).ok_or_else(|| missing("until"))?;
+        let values = [
+            input.days.map(|days| SettingValue::TransferDays(Some(days))),
+            input.until.map(|until| SettingValue::TransfersUntil(Some(until.into()))),
+        ];
+        Ok(Patch::new(values.into_iter().flatten()))
+    };
+    let written = app.sales.patch_settings_with(caller, id, &key, None, &build).await?;
+    Ok(replayed(json(StatusCode::OK, &transfer_terms_body(&written.value.settings))?, written.replayed))
 }
 
 pub(super) async fn stop_transfers(
@@ -249,7 +259,9 @@ pub(super) async fn stop_transfers(
     key: IdempotencyKey,
     _: NoBody,
 ) -> ApiResult<()> {
-    let written = app.bank_transfers.offer_transfer(caller, id, &key, None).await?;
+    app.ctx.get_own_showtime(caller, id).await?;
+    let values = [SettingValue::TransferDays(None), SettingValue::TransfersUntil(None)];
+    let written = app.sales.patch_settings(caller, id, &key, Patch::new(values)).await?;
     Ok(replayed(no_content(), written.replayed))
 }
 

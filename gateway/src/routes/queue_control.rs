@@ -1,10 +1,11 @@
 //! API handlers for queue control by organisers. Each returns the updated queue status.
 
+use crate::cache::Status;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::cache_control;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::responses::{ApiResult, Reply, json_bytes, replayed};
-use crate::services::{AppState, QueueControl};
+use crate::services::{AppState, QueueControl, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
 use http::{HeaderValue, StatusCode};
@@ -72,7 +73,9 @@ pub(super) async fn set_message(
     key: IdempotencyKey,
     Body(input): Body<MessageInput>,
 ) -> ApiResult<QueueStatusBody> {
-    apply(&app, id, caller, key, QueueControl::Message(input.text)).await
+    let written = app.sales.set_queue_message(caller, id, &key, input.text, None).await?;
+    let status = app.ctx.get_own_queue(caller, id).await?.1.status_now().await?;
+    respond(&written.map(|()| status))
 }
 
 /// Records the public randomness that the queue has awaited since `opensAt`.
@@ -93,7 +96,10 @@ async fn apply(
     key: IdempotencyKey,
     action: QueueControl,
 ) -> ApiResult<QueueStatusBody> {
-    let written = app.sales.control_queue(caller, id, &key, action).await?;
+    respond(&app.sales.control_queue(caller, id, &key, action).await?)
+}
+
+fn respond(written: &WriteResult<Status>) -> ApiResult<QueueStatusBody> {
     let body = written.value.body.plain().clone();
     let response = json_bytes(StatusCode::OK, body, HeaderValue::from_static(cache_control::PRIVATE));
     Ok(replayed(Reply::encoded(response), written.replayed))

@@ -4,7 +4,7 @@ use super::orders::refund_response;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, Query};
 use crate::http::responses::{ApiResult, json, replayed};
-use crate::services::{AppState, ReturnTermsChange, parse_pass_ids};
+use crate::services::{AppState, parse_pass_ids};
 use crate::tokens::Caller;
 use axum::extract::State;
 use http::StatusCode;
@@ -13,7 +13,7 @@ use vestibule_api::bodies::order_lines::{
     PassRefundInput, ReturnInput, ReturnQuoteBody, ReturnTermsBody, ReturnTermsPatch,
 };
 use vestibule_api::bodies::orders::{Payer, RefundedBody};
-use vestibule_engine::{OrderId, ShowtimeId};
+use vestibule_engine::{OrderId, Patch, SettingValue, ShowtimeId};
 
 pub(super) async fn quote(
     State(app): State<Arc<AppState>>,
@@ -59,7 +59,8 @@ pub(super) async fn show_terms(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> ApiResult<ReturnTermsBody> {
-    json(StatusCode::OK, &ReturnTermsBody::from(app.passes.get_return_terms(caller, id).await?))
+    app.ctx.get_own_showtime(caller, id).await?;
+    json(StatusCode::OK, &ReturnTermsBody::from(app.ctx.read_settings(id).await?.settings.return_terms()))
 }
 
 pub(super) async fn change_terms(
@@ -69,8 +70,13 @@ pub(super) async fn change_terms(
     key: IdempotencyKey,
     Body(input): Body<ReturnTermsPatch>,
 ) -> ApiResult<ReturnTermsBody> {
-    let until = input.until.map(|until| until.map(Into::into));
-    let change = ReturnTermsChange { until, only_with_waitlist: input.only_with_waitlist };
-    let written = app.passes.change_return_terms(caller, id, change, &key).await?;
-    Ok(replayed(json(StatusCode::OK, &ReturnTermsBody::from(written.value))?, written.replayed))
+    app.ctx.get_own_showtime(caller, id).await?;
+    let mut patch = Patch::new(input.until.map(|until| SettingValue::ReturnsUntil(until.map(Into::into))));
+    // Returns that are forbidden have no other terms.
+    if input.until != Some(None) {
+        patch.values.extend(input.only_with_waitlist.map(SettingValue::ReturnsNeedWaitlist));
+    }
+    let written = app.sales.patch_settings(caller, id, &key, patch).await?;
+    let body = ReturnTermsBody::from(written.value.settings.return_terms());
+    Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
 }

@@ -3,6 +3,7 @@
 use super::drafts;
 use super::events::showtime_of_event;
 use super::pagination::Page;
+use crate::cache::Showtime;
 use crate::common::error::{no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::etag::{expected_version, with_version};
@@ -11,8 +12,8 @@ use crate::http::problem::Problem;
 use crate::http::responses::{ApiResult, Reply, json, public_json, replayed, warn, with_age};
 use crate::http::session::OptionalOrganiser;
 use crate::services::{
-    AppState, DedicatedGroupStatus, Draft, ExpectedDemand, FullSaleSettings, NewShowtime, Precondition, PublishOptions,
-    SaleChange, SaleSnapshot, TourChoice,
+    AppState, DedicatedGroupStatus, Draft, ExpectedDemand, NewShowtime, Precondition, PublishOptions, SaleChange,
+    SaleSnapshot, TourChoice,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -28,7 +29,7 @@ use vestibule_api::bodies::showtimes::{
 };
 use vestibule_api::convert::money::{amounts, price_list};
 use vestibule_api::time::Time;
-use vestibule_engine::{ShowtimeId, TourId};
+use vestibule_engine::{ShowtimeId, ShowtimeSettings, TourId};
 
 /// With `draft`, the showtime is not put on sale yet, and all fields are optional.
 pub(super) async fn create(
@@ -105,9 +106,9 @@ pub(super) async fn show(
 
 /// Responds with a published showtime from the cache.
 async fn showtime_response(app: &AppState, id: ShowtimeId) -> ApiResult<ShowtimeOrDraft> {
-    let snapshot = SaleSnapshot::cached(&app.sales, id).await?;
+    let (snapshot, status) = SaleSnapshot::cached(&app.sales, id).await?;
     let response = public_json(&ShowtimeOrDraft::Showtime(showtime_body(&snapshot)))?;
-    Ok(with_age(response, &snapshot.status))
+    Ok(with_age(response, &status))
 }
 
 /// Responds with a published showtime of the caller's organisation, and its `ETag`.
@@ -141,7 +142,7 @@ pub(super) async fn precondition(
     Ok(expected_version(headers, current)?.map(|expected| Precondition { expected, current }))
 }
 
-fn showtime_body(SaleSnapshot { showtime, status, schedule: billing, terms, settings }: &SaleSnapshot) -> ShowtimeBody {
+fn showtime_body(SaleSnapshot { showtime, schedule: billing, terms, view }: &SaleSnapshot) -> ShowtimeBody {
     let id = showtime.id();
     let info = &showtime.info;
     ShowtimeBody {
@@ -151,9 +152,9 @@ fn showtime_body(SaleSnapshot { showtime, status, schedule: billing, terms, sett
         organisation_id: info.organisation.into(),
         seat_map_version: info.seat_map_version,
         starts_at: Time::from(billing.starts_at),
-        prices: price_list(&showtime.layout.map, &terms.prices),
-        sale: sale_body(settings),
-        state: status.view.state.into(),
+        prices: price_list(&showtime.layout.map, &view.settings.prices),
+        sale: sale_body(showtime, &view.settings),
+        state: view.state.into(),
         seats: showtime.layout.seat_count(),
         group: showtime.group().0,
         moved: billing.moved.clone().map(|it| MovedBody {
@@ -173,8 +174,8 @@ pub(super) async fn show_prices(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> ApiResult<PriceListBody> {
-    let (SaleSnapshot { showtime, terms, .. }, version) = SaleSnapshot::current(&app.sales, caller, id).await?;
-    let body = PriceListBody { prices: price_list(&showtime.layout.map, &terms.prices) };
+    let (SaleSnapshot { showtime, view, .. }, version) = SaleSnapshot::current(&app.sales, caller, id).await?;
+    let body = PriceListBody { prices: price_list(&showtime.layout.map, &view.settings.prices) };
     Ok(with_version(json(StatusCode::OK, &body)?, version))
 }
 
@@ -184,15 +185,15 @@ pub(super) async fn show_sale(
     caller: Caller,
 ) -> ApiResult<SaleBody> {
     if id.is_round() {
-        let status = app.queue.get_own_gated(caller, id).await?.status_now().await?;
-        return json(StatusCode::OK, &SaleBody::new(&status.view.sale, None));
+        let view = app.sales.get_settings(caller, id).await?;
+        return json(StatusCode::OK, &SaleBody::new(&view.settings.sale(), None));
     }
     let (body, version) = match SaleSnapshot::current(&app.sales, caller, id).await {
         Err(error) if error.is_not_found() => {
             let draft = app.sales.get_own_draft(caller, id).await?;
             (drafts::sale_body(&draft.outline), draft.version)
         }
-        found => found.map(|(snapshot, version)| (sale_body(&snapshot.settings), version))?,
+        found => found.map(|(snapshot, version)| (sale_body(&snapshot.showtime, &snapshot.view.settings), version))?,
     };
     Ok(with_version(json(StatusCode::OK, &body)?, version))
 }
@@ -205,7 +206,7 @@ pub(super) async fn update_sale(
     headers: HeaderMap,
     Body(input): Body<SaleInput>,
 ) -> ApiResult<SaleBody> {
-    let mut change = SaleChange::from(input);
+    let change = SaleChange::from(input.clone());
     change.check()?;
     if id.is_round() {
         if headers.contains_key(header::IF_MATCH) {
@@ -214,26 +215,29 @@ pub(super) async fn update_sale(
         let written = app.tours.update_round(caller, id, &key, change).await?;
         return Ok(replayed(json(StatusCode::OK, &SaleBody::new(&written.value, None))?, written.replayed));
     }
-    if app.ctx.get_own_showtime(caller, id).await.is_err_and(|error| error.is_not_found()) {
-        return drafts::update_sale(&app, caller, key, &headers, app.sales.get_own_draft(caller, id).await?, change)
-            .await;
-    }
-    change.precondition = precondition(&app, caller, id, &headers).await?;
-    let changes_times = change.settings.opens_at.is_some() || change.settings.closes_at.is_some();
-    let written = app.sales.update_sale_settings(caller, id, &key, change).await?;
-    let mut response = replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed);
-    if changes_times {
+    let showtime = match app.ctx.get_own_showtime(caller, id).await {
+        Err(error) if error.is_not_found() => {
+            let draft = app.sales.get_own_draft(caller, id).await?;
+            return drafts::update_sale(&app, caller, key, &headers, draft, change).await;
+        }
+        found => found?.1,
+    };
+    let precondition = precondition(&app, caller, id, &headers).await?;
+    let written = app.sales.update_sale_settings(caller, id, &key, &input, precondition).await?;
+    let body = sale_body(&showtime, &written.value.settings);
+    let mut response = replayed(json(StatusCode::OK, &body)?, written.replayed);
+    if input.opens_at.is_some() || input.closes_at.is_some() {
         response = with_timetable_warnings(&app, id, response).await;
     }
     // The response has no `ETag` if somebody else has changed the settings already.
     Ok(match SaleSnapshot::current(&app.sales, caller, id).await {
-        Ok((now, version)) if now.settings == written.value => with_version(response, version),
+        Ok((now, version)) if sale_body(&showtime, &now.view.settings) == body => with_version(response, version),
         _ => response,
     })
 }
 
-fn sale_body(settings: &FullSaleSettings) -> SaleBody {
-    SaleBody::new(&settings.sale, settings.accessible_opens_hours).limited_by_address(settings.limit_by_address)
+fn sale_body(showtime: &Showtime, settings: &ShowtimeSettings) -> SaleBody {
+    SaleBody::of_showtime(settings, !showtime.layout.accessible.is_empty())
 }
 
 /// `If-Match` guards against a change since the draft was read.
@@ -261,7 +265,7 @@ pub(super) async fn publish(
         tour: TourChoice::AsOriginal,
     };
     let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
-    let snapshot = SaleSnapshot::cached(&app.sales, written.value).await?;
+    let (snapshot, _) = SaleSnapshot::cached(&app.sales, written.value).await?;
     let response = replayed(json(StatusCode::OK, &showtime_body(&snapshot))?, written.replayed);
     Ok(with_timetable_warnings(&app, written.value, response).await)
 }

@@ -4,15 +4,13 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::responses::{ApiResult, json, no_content, replayed};
-use crate::services::{
-    AppState, ContactMethods, EntryWithShowtime, WaitlistOverview, WaitlistRequest, WaitlistTermsChange,
-};
+use crate::services::{AppState, ContactMethods, EntryWithShowtime, WaitlistOverview, WaitlistRequest};
 use crate::tokens::Caller;
 use axum::extract::State;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::waitlist::{WaitlistBody, WaitlistChange, WaitlistEntryBody, WaitlistInput};
-use vestibule_engine::{OfferId, ShowtimeId};
+use vestibule_engine::{Millis, OfferId, Patch, SettingValue, ShowtimeId};
 
 pub(super) async fn join(
     State(app): State<Arc<AppState>>,
@@ -68,8 +66,12 @@ pub(super) async fn change(
     key: IdempotencyKey,
     Body(input): Body<WaitlistChange>,
 ) -> ApiResult<WaitlistBody> {
-    let change = WaitlistTermsChange { offer_secs: input.offer_seconds, is_open_early: input.open_early };
-    let written = app.queue.update_waitlist_terms(caller, id, &key, change).await?;
+    app.ctx.get_own_showtime(caller, id).await?;
+    let values = [
+        input.offer_seconds.map(|secs| SettingValue::OfferTtl(Some(Millis::from_secs(secs)))),
+        input.open_early.map(SettingValue::IsWaitlistOpen),
+    ];
+    let written = app.sales.patch_settings(caller, id, &key, Patch::new(values.into_iter().flatten())).await?;
     let waitlist = app.queue.get_waitlist(caller, id).await?;
     Ok(replayed(json(StatusCode::OK, &waitlist_body(&waitlist))?, written.replayed))
 }
@@ -79,5 +81,5 @@ fn entry_body(found: &EntryWithShowtime) -> WaitlistEntryBody {
 }
 
 fn waitlist_body(waitlist: &WaitlistOverview) -> WaitlistBody {
-    WaitlistBody::new(waitlist.is_enabled, waitlist.terms, &waitlist.status, &waitlist.showtime.layout.map)
+    WaitlistBody::new(waitlist.settings.waitlist, waitlist.terms(), &waitlist.status, &waitlist.showtime.layout.map)
 }

@@ -33,8 +33,9 @@ pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)
                 show: Show { starts_at: moment(SATURDAY + days * DAY), ..show() },
                 figures: Some(sale_stats(state, sold)),
                 totals: None,
+                readiness: None,
             })
-            .chain((count > 0).then(|| ShowtimeListRow { show: show(), figures: None, totals: None }))
+            .chain((count > 0).then(|| ShowtimeListRow { show: show(), figures: None, totals: None, readiness: None }))
             .collect(),
         past,
         next: (count > 3).then(|| "/organiser?cursor=event_9".to_owned()),
@@ -136,7 +137,8 @@ pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)
     let fixed = |at| Some(Fixed { at });
     let opens_fixed = fixed(Some(moment(OPENING)));
     let closes_fixed = fixed(None);
-    let open = SaleTerms { opens_fixed, closes_fixed, choose: None, done: true, ..terms() };
+    let mut open = SaleTerms { opens_fixed, closes_fixed, done: true, ..terms() };
+    open.typed.remove("choose");
     add("organiser-terms-open", Box::new(open), &of_organisation);
 }
 
@@ -157,18 +159,17 @@ pub(super) fn basic_console(figures: SaleStatsView) -> Console {
 }
 
 fn terms() -> SaleTerms {
+    let typed = [
+        ("opens", "2027-01-11T10:00"),
+        ("closes", "2027-03-13T19:30"),
+        ("seats", "6"),
+        ("choose", "10"),
+        ("minutes", "5"),
+    ];
     SaleTerms {
         show: show(),
         zone: "Europe/Dublin".to_owned(),
-        opens: "2027-01-11T10:00".to_owned(),
-        opens_fixed: None,
-        closes: "2027-03-13T19:30".to_owned(),
-        closes_fixed: None,
-        seats: "6".to_owned(),
-        choose: Some("10".to_owned()),
-        minutes: "5".to_owned(),
-        wrong: std::collections::BTreeMap::new(),
-        done: false,
+        typed: typed.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
         ..SaleTerms::default()
     }
 }

@@ -1,8 +1,8 @@
 //! Organiser pages: sign-in, the showtime list and the live sale console.
 
 use super::{
-    AreaPlaces, BallotStats, Moment, PageView, PagerView, Readiness, SaleSchedule, SaleStatsView, SalesChart,
-    SavedField, Show, TourStats,
+    AreaPlaces, BallotStats, Moment, PageView, PagerView, Readiness, RowReadiness, SaleSchedule, SaleStatsView,
+    SalesChart, Show, TourStats,
 };
 use serde::Serialize;
 
@@ -73,7 +73,7 @@ pub struct Console {
     pub is_beacon_rejected: bool,
     /// Whether the event was published without the picture that was uploaded with it.
     pub is_picture_lost: bool,
-    /// The unsaved input of the two admission limit fields.
+    /// The values of the two admission limit fields, if they differ from the figures.
     pub admission_input: Option<[String; 2]>,
     /// The id of the showtime that has replaced this one.
     pub successor: Option<String>,
@@ -86,10 +86,6 @@ pub struct Console {
     pub areas: Vec<AreaPlaces>,
     pub readiness: Option<Readiness>,
     pub schedule: Option<SaleSchedule>,
-    /// The displayed state, encoded by the gateway. Forms send it back unchanged.
-    pub seen: String,
-    /// The fields that another user has changed since the page was loaded.
-    pub conflicts: Option<Vec<SavedField>>,
 }
 
 impl PageView for Console {
@@ -106,6 +102,8 @@ pub struct ShowtimeListRow {
     pub figures: Option<SaleStatsView>,
     /// Set if the row sums up several dates.
     pub totals: Option<RunTotals>,
+    /// `None` if its dates are ready.
+    pub readiness: Option<RowReadiness>,
 }
 
 /// The organiser's most recent change, with the previous values that the undo form submits.

@@ -1,6 +1,6 @@
 //! Sales, guests and blocked seats of a showtime.
 
-use super::{ListErrorView, Moment, Money, Outstanding, PageView, SavedField, Show, TaxRow, TypeCount};
+use super::{ListErrorView, Moment, Money, Outstanding, PageView, Show, TaxRow, TypeCount};
 use serde::Serialize;
 
 /// The sales of a showtime.
@@ -90,16 +90,10 @@ pub struct BlockedSeatsPage {
     pub is_area_resized: bool,
     /// A rejected area form: the area's name and the two submitted values.
     pub rejected_area: Option<[String; 3]>,
-    /// Whether the area form was rejected because of a concurrent edit.
-    pub has_area_conflict: bool,
     /// The section that the seat map draws behind the stage.
     pub behind_stage: Option<String>,
     pub areas: Vec<AreaPlaces>,
     pub list_error: Option<ListErrorView>,
-    /// The displayed state, encoded by the gateway. Forms send it back unchanged.
-    pub seen: String,
-    /// The fields that another user has changed since the page was loaded.
-    pub conflicts: Option<Vec<SavedField>>,
 }
 
 impl PageView for BlockedSeatsPage {

@@ -1,6 +1,6 @@
 //! The settings of a sale that can be changed later: its times, limits and resale terms.
 
-use super::{Forms, Moment, PageView, PlannerFieldError, SavedField, Show};
+use super::{Forms, Moment, PageView, PlannerFieldError, Show};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -10,20 +10,12 @@ pub struct SaleTerms {
     pub show: Show,
     /// The time zone of the times in this form.
     pub zone: String,
-    /// When the sale opens. Empty if an organiser opens it by hand.
-    pub opens: String,
+    /// The values of the main form, by field name. A field that the sale has no use for is missing.
+    pub typed: BTreeMap<String, String>,
     /// Set if the opening time can no longer be changed.
     pub opens_fixed: Option<Fixed>,
-    /// When the sale ends.
-    pub closes: String,
     /// Set if the closing time can no longer be changed.
     pub closes_fixed: Option<Fixed>,
-    /// The maximum number of seats per buyer.
-    pub seats: String,
-    /// The time allowed for choosing seats, in minutes. `None` if the sale has no queue.
-    pub choose: Option<String>,
-    /// The time allowed for payment, in minutes.
-    pub minutes: String,
     /// Errors by field.
     pub wrong: BTreeMap<String, PlannerFieldError>,
     /// Whether the settings were just changed.
@@ -41,10 +33,6 @@ pub struct SaleTerms {
     pub dedicated_group: Option<DedicatedGroupView>,
     /// Whether the sale just moved to a dedicated group.
     pub has_moved: bool,
-    /// The displayed state, encoded by the gateway. Forms send it back unchanged.
-    pub seen: String,
-    /// The fields that another user has changed since the page was loaded.
-    pub conflicts: Option<Vec<SavedField>>,
 }
 
 impl PageView for SaleTerms {

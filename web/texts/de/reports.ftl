@@ -118,7 +118,6 @@ area-blocked = Gesperrt
 area-save = Bereich speichern
 area-saved = Der Stehplatzbereich wurde geändert.
 area-wrong = Nichts wurde geändert. Kapazität minus Sperrungen muss mindestens { $taken } ergeben: So viele Plätze sind verkauft oder reserviert. Geben Sie ganze Zahlen bis zu einer Million ein.
-area-theirs = Jemand anderes hat das inzwischen geändert: Kapazität { $capacity }, { $kept } gesperrt. Speichern Sie erneut, damit Ihre Zahlen gelten.
 
 ## Wie weit die Leute kamen, und wie schnell verkauft wurde
 

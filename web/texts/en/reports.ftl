@@ -118,7 +118,6 @@ area-blocked = On hold
 area-save = Save area
 area-saved = The standing area has been updated.
 area-wrong = Nothing was changed. Capacity minus holds must be at least { $taken }, the number sold or reserved. Enter whole numbers up to a million.
-area-theirs = Someone else has just changed this area: capacity { $capacity }, { $kept } on hold. Save again to use your numbers instead.
 
 ## Conversion funnel and sales speed
 

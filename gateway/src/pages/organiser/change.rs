@@ -5,9 +5,11 @@ use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::{format_amount, parse_amount};
 use super::run_page::{dearer_types, next_path};
 use super::timetable::timetable_rows;
+use crate::cache::{CachedEvent, Showtime};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::show_with_changes;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::RefusedField;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
@@ -15,13 +17,12 @@ use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, money, order_number};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{Edit, RescheduleRequest, WriteResult, resets_check_ins_by_default};
+use crate::services::{Edit, Precondition, RescheduleRequest, WriteResult, resets_check_ins_by_default};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use std::collections::BTreeMap;
 use vestibule_api::Code;
-use vestibule_engine::{Millis, Money, QueueState, ShowtimeId};
+use vestibule_engine::{CategoryId, Millis, Money, Patch, QueueState, SettingValue, ShowtimeId, ShowtimeSettings};
 use vestibule_web::minor_digits;
 use vestibule_web::views::{ChangeShow, FailedRefund, OrderLink, PayoutDue, PendingChange, PriceChange, Repayment};
 
@@ -32,6 +33,20 @@ const REFRESH_SECS: u32 = 5;
 const CONFIRM_CANCEL: &str = "asked";
 /// How long before the start guests may have been admitted.
 const DOORS_OPEN_MAX: Millis = Millis::from_secs(12 * 60 * 60);
+
+fn start_field(showtime: &Showtime, event: &CachedEvent) -> Field {
+    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
+    Field::time("starts", &clock.format(showtime.starts_at())).labelled("terms-start")
+}
+
+fn price_fields(showtime: &Showtime, settings: &ShowtimeSettings) -> Vec<Field> {
+    let bands = showtime.layout.map.categories.iter().zip(&settings.prices);
+    let fields = bands.enumerate().map(|(index, (band, price))| {
+        let amount = format_amount(price.amount, minor_digits(&price.currency.to_string()));
+        Field::text(&format!("price-{index}"), &amount).labelled("form-prices").of_item(&band.name)
+    });
+    fields.collect()
+}
 
 /// `GET /organiser/showtimes/{id}/change`
 pub(crate) async fn show_page(
@@ -48,15 +63,24 @@ pub(crate) async fn show_page(
 pub(crate) async fn reschedule(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let clock = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
-    let starts_at = match FormReader::new(&form).edited_text("starts").map(|text| clock.parse(&text, "", &[])) {
+    let precondition = Precondition::of_start(showtime.starts_at());
+    let merged = visit.merge(&form, &[start_field(&showtime, &cached_event)]);
+    if visit.has_conflicts() {
+        return render_typed(id, caller, visit, &form).await;
+    }
+    let starts_at = match FormReader::new(&merged).edited_text("starts").map(|text| clock.parse(&text, "", &[])) {
         Some(Ok(starts_at)) => starts_at,
         Some(Err(_)) => return render_field_error(id, caller, visit, &form, "starts", "time").await,
+        // The confirmation was sent twice.
+        None if form.has("sure") && form.text("starts") == merged.text("starts") => {
+            return visit.redirect(&format!("{}?done=move", path_of(id)), None, None);
+        }
         None => return render_field_error(id, caller, visit, &form, "starts", "same").await,
     };
     if starts_at <= app.ctx.clock.now() {
@@ -82,7 +106,7 @@ pub(crate) async fn reschedule(
         reason: form.text("why").to_owned(),
         alongside: form.has("alongside"),
         resets_check_ins: form.has("reset-asked").then(|| form.has("reset")),
-        precondition: None,
+        precondition: Some(precondition),
     };
     match with_retry(|| app.sales.move_showtime(caller, id, &form.key, start.clone())).await {
         Err(problem) if problem.code() == Code::VenueTaken => {
@@ -107,30 +131,34 @@ pub(crate) async fn reschedule(
 pub(crate) async fn reprice(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-    let before = showtime.terms();
-    let mut reader = FormReader::new(&form);
-    let mut prices = BTreeMap::new();
-    for (at, (category, price)) in showtime.layout.map.categories.iter().zip(&before.prices).enumerate() {
-        let field = format!("price-{at}");
-        if reader.edited_text(&field).is_some()
+    let before = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let merged = visit.merge(&form, &price_fields(&showtime, &before));
+    if visit.has_conflicts() {
+        return render_typed(id, caller, visit, &form).await;
+    }
+    let mut reader = FormReader::new(&merged);
+    let mut values = Vec::new();
+    let mut changes = Vec::new();
+    for ((band, &old), index) in showtime.layout.map.categories.iter().zip(&before.prices).zip(0..) {
+        let field = format!("price-{index}");
+        if merged.is_edited(&field)
             && let Some(amount) =
-                reader.required(&field, "price", |text| parse_amount(text, &price.currency.to_string()).ok())
+                reader.required(&field, "price", |text| parse_amount(text, &old.currency.to_string()).ok())
         {
-            prices.insert(category.name.clone(), Money { amount, ..*price });
+            let new = Money { amount, ..old };
+            values.push(SettingValue::Price(CategoryId(index), new));
+            changes.push((band.name.clone(), old, new));
         }
     }
     if let Err(errors) = reader.finish(()) {
         return render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors }), None).await;
     }
-    let changes: Vec<(String, Money, Money)> = (showtime.layout.map.categories.iter().zip(&before.prices))
-        .filter_map(|(category, &old)| Some((category.name.clone(), old, *prices.get(&category.name)?)))
-        .collect();
-    if !form.has("sure") && changes.iter().any(|&(_, old, new)| is_large_change(old, new)) {
+    if form.has("edit") || !form.has("sure") && changes.iter().any(|&(_, old, new)| is_large_change(old, new)) {
         let new_prices = changes
             .into_iter()
             .map(|(name, old, new)| PriceChange { band: name, old: money(old), new: money(new) })
@@ -138,15 +166,13 @@ pub(crate) async fn reprice(
         let pending = PendingChange { new_prices, ..PendingChange::default() };
         return ask_for_confirmation(id, caller, visit, &form, pending).await;
     }
-    let changed = with_retry(|| app.sales.update_prices(caller, id, &form.key, prices.clone(), None)).await;
+    let patch = Patch::new(values).unless_changed_since(&before);
+    let changed = with_retry(|| app.sales.patch_settings(caller, id, &form.key, patch.clone())).await;
     if changed.is_ok() && form.has("all") {
-        return visit.redirect(
-            &next_path(id, &form, "", &Vec::from_iter(prices.keys().map(|it| format!("price:{it}")))),
-            None,
-            None,
-        );
+        let settings = Vec::from_iter(changes.iter().map(|(band, ..)| format!("price:{band}")));
+        return visit.redirect(&next_path(id, &form, "", &settings), None, None);
     }
-    redirect_or_render(id, caller, visit, &form, "prices", changed).await
+    redirect_or_render(id, caller, visit, &form, "prices", changed.map(|written| written.map(drop))).await
 }
 
 /// Whether a price changes by more than a quarter, which may well be a typing mistake.
@@ -200,6 +226,11 @@ pub(crate) async fn cancel(
     }
 }
 
+/// Shows a form that was not saved, with its values.
+async fn render_typed(id: ShowtimeId, caller: Caller, visit: Visit, form: &Form) -> Result<Response, Problem> {
+    render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), None).await
+}
+
 async fn render_field_error(
     id: ShowtimeId,
     caller: Caller,
@@ -225,7 +256,7 @@ async fn render_refusal(
         Ok(errors) => (errors, None),
         Err(problem) => {
             super::jobs::add_unfinished_jobs(&mut visit, caller).await;
-            (FieldErrors::new(), Some(problem))
+            (FieldErrors::new(), visit.note_conflict(problem).err())
         }
     };
     render_page(id, caller, visit, None, Some(RejectedForm { form, errors }), problem).await
@@ -273,13 +304,9 @@ async fn render_with_pending(
     visit.frame.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let terms = showtime.terms();
     let currency = back.returned.currency.to_string();
-    let written =
-        |(at, price): (usize, &Money)| (format!("price-{at}"), format_amount(price.amount, minor_digits(&currency)));
-    let mut saved: BTreeMap<_, _> = terms.prices.iter().enumerate().map(written).collect();
-    saved.insert(
-        "starts".to_owned(),
-        VenueTimeZone::of(cached_event.zone(showtime.info.venue)).format(showtime.starts_at()),
-    );
+    let saved = with_retry(|| app.ctx.read_settings(id)).await?;
+    let mut fields = price_fields(&showtime, &saved.settings);
+    fields.push(start_field(&showtime, &cached_event));
     let status = match (&problem, &refused) {
         (Some(problem), _) => problem.status(),
         (None, Some(refused)) if !refused.errors.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
@@ -301,12 +328,11 @@ async fn render_with_pending(
         order: OrderLink { id: order.to_string(), number: order_number(order) },
         due: money(due),
     });
-    let sale = with_retry(|| showtime.status_now()).await?.view;
-    let ends_at = sale.sale.closes_at.filter(|_| sale.state != QueueState::Closed);
+    let ends_at = saved.settings.closes_at.filter(|_| saved.state != QueueState::Closed);
     let view = ChangeShow {
         sale_ends_at: ends_at.map(|at| moment(at, cached_event.zone(showtime.info.venue))),
         show: show_with_changes(&showtime, Some(&cached_event)),
-        forms: form_state(saved, refused, done),
+        forms: form_state(&mut visit, &fields, refused, done),
         categories: showtime.layout.map.categories.iter().map(|category| category.name.clone()).collect(),
         currency,
         repayment: Repayment {

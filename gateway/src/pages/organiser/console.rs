@@ -1,15 +1,17 @@
 //! The live dashboard of a sale: statistics and queue controls. Reversible changes need no confirmation; the next page
 //! offers an undo and carries the previous values in its URL.
 
-use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use super::readiness::readiness_view;
+use super::form_state::{RejectedForm, form_state};
+use super::readiness::dashboard_readiness;
 use super::sales_chart::build_sales_chart;
 use super::stats::sale_stats;
 use super::tour_stats;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::section_behind_stage;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_schedule::sale_schedule;
 use crate::pages::shared::showtime_context::load_event;
@@ -25,8 +27,10 @@ use vestibule_api::Code;
 use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_api::bodies::sale::AdmissionInput;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
-use vestibule_web::views::{Console, QueueAction, SavedField, Undo};
+use vestibule_engine::{
+    Method, Patch, QueueState, SettingValue, ShowtimeId, ShowtimeSettings, ShowtimeView, Timestamp,
+};
+use vestibule_web::views::{Console, QueueAction, Undo};
 
 /// The value of `?did=` after a sale was published.
 pub(super) const PUBLISHED: &str = "publish";
@@ -39,25 +43,28 @@ struct Extras<'a> {
     is_beacon_rejected: bool,
     is_picture_lost: bool,
     refused: Option<Problem>,
-    /// The text of a refused message to the queue.
-    rejected_message: Option<&'a str>,
-    /// Changes that another user saved after the page was loaded, and the form that conflicts with them.
-    conflicts: Option<(Vec<SavedField>, &'a Form)>,
+    is_message_rejected: bool,
+    /// A form that was not saved.
+    form: Option<&'a Form>,
 }
 
-impl Extras<'_> {
-    fn refused(problem: Problem) -> Self {
-        Self { refused: Some(problem), ..Self::default() }
+impl<'a> Extras<'a> {
+    fn unsaved(form: &'a Form) -> Self {
+        Self { form: Some(form), ..Self::default() }
+    }
+
+    fn refused(visit: &mut Visit, form: &'a Form, problem: Problem) -> Self {
+        Self { refused: visit.note_conflict(problem).err(), ..Self::unsaved(form) }
     }
 }
 
-/// The fields of the admission rate form and of the message form.
-fn fields(view: &ShowtimeView) -> (Vec<Field>, Vec<Field>) {
-    let admission = &view.sale.admission;
-    let rate = admission.rate_per_minute.to_string();
-    let inside = admission.active_max.to_string();
-    let message = view.message.clone().unwrap_or_default();
-    (vec![Field::new("rate", &rate), Field::new("inside", &inside)], vec![Field::new("text", &message)])
+/// The fields of the admission form and of the message form. A form leaves those of the other unchanged.
+fn fields(settings: &ShowtimeSettings) -> [Field; 3] {
+    [
+        Field::text("rate", &settings.rate_per_minute.to_string()).labelled("org-rate"),
+        Field::text("inside", &settings.active_max.to_string()).labelled("org-inside-at-once"),
+        Field::text("text", settings.message.as_deref().unwrap_or_default()).labelled("org-message"),
+    ]
 }
 
 /// Whether a queue action is still valid: the sale is in the state that the page showed, or the action has already
@@ -105,7 +112,7 @@ async fn render_page(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
-    Extras { undo, is_new, is_beacon_rejected, is_picture_lost, refused, rejected_message, conflicts }: Extras<'_>,
+    Extras { undo, is_new, is_beacon_rejected, is_picture_lost, refused, is_message_rejected, form }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
@@ -138,11 +145,10 @@ async fn render_page(
     let course = build_sales_chart(&app, &sales, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
     let venue = (showtime.layout.index.seat_count() > 0).then(|| showtime.info.venue.to_string());
     let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.ctx.clock.now()));
-    let (pace, message) = fields(&status.view);
-    let seen = field_fingerprints(&pace.into_iter().chain(message).collect::<Vec<_>>());
-    let (conflicts, form) = conflicts.unzip();
-    let typed = |name: &str| form.filter(|form| form.has(name)).map(|form| form.text(name).to_owned());
-    let message = rejected_message.map(str::to_owned).or_else(|| typed("text"));
+    let saved = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let rejected = form.map(|form| RejectedForm { form, errors: FieldErrors::new() });
+    let mut values = form_state(&mut visit, &fields(&saved), rejected, None).values;
+    let [rate, inside, message] = ["rate", "inside", "text"].map(|name| values.remove(name).unwrap_or_default());
     let successor = app.sales.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
     let mut schedule = None;
     if !id.is_round() && showtime.info.room.is_none() {
@@ -159,7 +165,7 @@ async fn render_page(
         figures,
         course,
         venue,
-        message: message.unwrap_or_else(|| status.view.message.clone().unwrap_or_default()),
+        message,
         opens_for_good: status.view.sale.method == Method::Draw,
         early: restorable_opening(&status.view, app.ctx.clock.now()).flatten().map(|at| moment(at, zone)),
         undo,
@@ -168,27 +174,21 @@ async fn render_page(
         ballot: super::ballot::figures(&status),
         is_beacon_rejected,
         is_picture_lost,
-        admission_input: typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]),
+        admission_input: Some([rate, inside]),
         successor: successor.map(|successor| successor.to_string()),
         are_turn_messages_late: late.unwrap_or(false),
-        is_message_rejected: rejected_message.is_some(),
+        is_message_rejected,
         behind_stage: section_behind_stage(&showtime, cached_event.as_deref()),
         areas: areas.into_iter().map(super::seats::area_places).collect(),
-        readiness: readiness_view(&app, app.readiness.check_sale(&showtime).boxed().await).await,
+        readiness: dashboard_readiness(&app, &showtime).boxed().await,
         schedule,
-        seen,
-        conflicts,
     };
     visit.frame.room = showtime.info.room.map(|room| room.to_string());
     visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    let status = match (&refused, form) {
-        (Some(problem), _) => problem.status(),
-        (None, Some(_)) => StatusCode::PRECONDITION_FAILED,
-        (None, None) => StatusCode::OK,
-    };
+    let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(showtime.info.organisation).await,
-        notice: if rejected_message.is_some() { None } else { refused.as_ref().and_then(error_notice) },
+        notice: if is_message_rejected { None } else { refused.as_ref().and_then(error_notice) },
         ..FrameSettings::default()
     };
     visit.render(status, page, settings).await
@@ -242,7 +242,7 @@ fn redirect_with_undo(
 pub(crate) async fn control_queue(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -259,8 +259,8 @@ pub(crate) async fn control_queue(
     let before = with_retry(|| showtime.status_now()).await?.view.state;
     if !is_action_current(&form, given, before) {
         // Another user has closed or opened the sale, so this action was meant for a different state.
-        return render_page(id, caller, visit, Extras { conflicts: Some((Vec::new(), &form)), ..Extras::default() })
-            .await;
+        visit.frame.conflicts = Some(Vec::new());
+        return render_page(id, caller, visit, Extras::default()).await;
     }
     match with_retry(|| app.sales.control_queue(caller, id, &form.key, queue_control.clone())).await {
         Ok(status) => {
@@ -274,7 +274,7 @@ pub(crate) async fn control_queue(
             }
             redirect_with_undo(visit, &form, id, status.index, &undo)
         }
-        Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
+        Err(problem) => render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
 }
 
@@ -282,36 +282,34 @@ pub(crate) async fn control_queue(
 pub(crate) async fn set_admission_rate(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
-    let view = with_retry(|| showtime.status_now()).await?.view;
-    let before = view.sale.admission;
-    let mut both = form.clone();
-    let conflicts = merge_concurrent_changes(fields(&view).0, &mut both);
-    let patch = SalePatch {
-        rate_per_minute: Some(both.parsed("rate").unwrap_or(0)),
-        active_max: Some(both.parsed("inside").unwrap_or(0)),
-        ..SalePatch::default()
-    };
-    let wanted = (patch.rate_per_minute, patch.active_max);
-    if !conflicts.is_empty() && wanted != (Some(before.rate_per_minute), Some(before.active_max)) {
-        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &both)), ..Extras::default() })
-            .await;
+    let before = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let merged = visit.merge(&form, &fields(&before));
+    if visit.has_conflicts() {
+        return render_page(id, caller, visit, Extras::unsaved(&form)).await;
     }
+    // Non-numeric input becomes 0, which is rejected as out of bounds.
+    let edited = |name| FormReader::new(&merged).edited_text(name).map(|text| text.parse::<u32>().unwrap_or(0));
+    let rate_per_minute = edited("rate");
+    let max_active = edited("inside");
     let written = match showtime.info.room {
         // The room keeps the limits for its next runs.
-        Some(room) => {
-            let (rate_per_minute, max_active) = wanted;
+        Some(room) if rate_per_minute.or(max_active).is_some() => {
             let input = RoomInput {
                 admission: Some(AdmissionInput { rate_per_minute, max_active, ..AdmissionInput::default() }),
                 ..RoomInput::default()
             };
             with_retry(|| app.rooms.update_room(caller, room, &form.key, &input, None)).await.map(|room| room.index)
         }
-        None => with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await.map(|sale| sale.index),
+        _ => {
+            let values = [rate_per_minute.map(SettingValue::RatePerMinute), max_active.map(SettingValue::ActiveMax)];
+            let patch = Patch::new(values.into_iter().flatten()).unless_changed_since(&before);
+            with_retry(|| app.sales.patch_settings(caller, id, &form.key, patch.clone())).await.map(|it| it.index)
+        }
     };
     match written {
         Ok(index) => {
@@ -319,7 +317,10 @@ pub(crate) async fn set_admission_rate(
             let inside = before.active_max.to_string();
             redirect_with_undo(visit, &form, id, index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
         }
-        Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
+        Err(problem) => {
+            let extras = Extras::refused(&mut visit, &form, problem);
+            render_page(id, caller, visit, extras).await
+        }
     }
 }
 
@@ -327,26 +328,28 @@ pub(crate) async fn set_admission_rate(
 pub(crate) async fn set_queue_message(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    // Browsers submit line breaks as CRLF.
-    let text = form.text("text").replace("\r\n", "\n");
-    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
-    let view = with_retry(|| showtime.status_now()).await?.view;
-    let before = view.message.clone().unwrap_or_default();
-    let conflicts = merge_concurrent_changes(fields(&view).1, &mut form.clone());
-    if !conflicts.is_empty() {
-        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &form)), ..Extras::default() })
-            .await;
+    let before = with_retry(|| app.sales.get_settings(caller, id)).await?.settings;
+    let merged = visit.merge(&form, &fields(&before));
+    if visit.has_conflicts() {
+        return render_page(id, caller, visit, Extras::unsaved(&form)).await;
     }
-    let message = QueueControl::Message(Some(text.clone()).filter(|text| !text.is_empty()));
-    match with_retry(|| app.sales.control_queue(caller, id, &form.key, message.clone())).await {
-        Ok(status) => redirect_with_undo(visit, &form, id, status.index, &[("did", "message"), ("text", &before)]),
-        Err(problem) if problem.code() == Code::OutOfBounds => {
-            render_page(id, caller, visit, Extras { rejected_message: Some(&text), ..Extras::refused(problem) }).await
+    let Some(text) = FormReader::new(&merged).edited_text("text") else {
+        return redirect_with_undo(visit, &form, id, 0, &[]);
+    };
+    let text = Some(text).filter(|text| !text.is_empty());
+    match with_retry(|| app.sales.set_queue_message(caller, id, &form.key, text.clone(), Some(&before))).await {
+        Ok(written) => {
+            let undo = [("did", "message"), ("text", before.message.as_deref().unwrap_or_default())];
+            redirect_with_undo(visit, &form, id, written.index, &undo)
         }
-        Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
+        Err(problem) => {
+            let is_message_rejected = problem.code() == Code::OutOfBounds;
+            let extras = Extras { is_message_rejected, ..Extras::refused(&mut visit, &form, problem) };
+            render_page(id, caller, visit, extras).await
+        }
     }
 }

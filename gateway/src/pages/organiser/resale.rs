@@ -1,10 +1,12 @@
 //! The page of a date's pass terms: transfers, withheld codes and the name check.
 
+use super::form_state::{RejectedForm, form_state};
 use super::pricing_forms::{positive, text_of};
-use super::run_page::{form_values, next_path};
+use super::run_page::next_path;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::event_facts;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::RefusedField;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
@@ -14,7 +16,7 @@ use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_engine::{Millis, PASS_TERM_HOURS_MAX, PassTerms, ShowtimeId, TransferPolicy};
+use vestibule_engine::{Millis, PASS_TERM_HOURS_MAX, PassTerms, Patch, SettingValue, ShowtimeId, TransferPolicy};
 use vestibule_web::views::{LateMailing, ResalePage};
 
 /// The terms that the engine may refuse to make stricter.
@@ -42,22 +44,31 @@ pub(crate) async fn show_page(
 pub(crate) async fn save(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let errors = match parse_terms(&form) {
-        Ok(terms) => match with_retry(|| visit.app.passes.set_pass_terms(caller, id, terms, &form.key)).await {
-            Ok(_) => {
+    let app = visit.app.clone();
+    with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let before = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let merged = visit.merge(&form, &fields(before.pass_terms()));
+    let errors = match parse_edits(&merged) {
+        _ if visit.has_conflicts() => FieldErrors::new(),
+        Ok(values) => {
+            let patch = Patch::new(values).unless_changed_since(&before);
+            let Err(problem) = with_retry(|| app.sales.patch_settings(caller, id, &form.key, patch.clone())).await
+            else {
                 return visit.redirect(&next_path(id, &form, "resale?done=resale", &["resale".to_owned()]), None, None);
-            }
-            Err(problem) => FormReader::new(&form).reject_refused(problem, &STRICTER_TERMS)?,
-        },
+            };
+            let refused = FormReader::new(&form).reject_refused(problem, &STRICTER_TERMS);
+            refused.or_else(|problem| visit.note_conflict(problem).map(|()| FieldErrors::new()))?
+        }
         Err(errors) => errors,
     };
-    render(id, caller, visit, Some((&form, errors)), None).await
+    render(id, caller, visit, Some(RejectedForm { form: &form, errors }), None).await
 }
 
-fn parse_terms(form: &Form) -> Result<PassTerms, FieldErrors> {
+/// Checks all terms together, and returns the edited ones.
+fn parse_edits(form: &Form) -> Result<Vec<SettingValue>, FieldErrors> {
     let mut reader = FormReader::new(form);
     let hours = |text: &str| positive(text).filter(|hours| *hours <= PASS_TERM_HOURS_MAX);
     let transfers = match form.text("transfers") {
@@ -73,29 +84,39 @@ fn parse_terms(form: &Form) -> Result<PassTerms, FieldErrors> {
     if form.has("names") && transfers != Some(TransferPolicy::Never) {
         reader.reject("names", "resale-names");
     }
-    reader.finish(PassTerms { transfers: transfers.unwrap_or_default(), code_hours, checks_names: form.has("names") })
+    let values = [
+        ("transfers", SettingValue::PassTransfers(transfers.unwrap_or_default())),
+        ("code-hours", SettingValue::CodeHours(code_hours)),
+        ("names", SettingValue::ChecksNames(form.has("names"))),
+    ];
+    reader.finish(values.into_iter().filter(|(field, _)| form.is_edited(field)).map(|(_, value)| value).collect())
 }
 
-fn saved_values(terms: PassTerms) -> Vec<(String, String)> {
-    let (transfers, transfer_hours) = match terms.transfers {
+fn fields(terms: PassTerms) -> [Field; 3] {
+    let (policy, hours) = match terms.transfers {
         TransferPolicy::Always => ("always", None),
         TransferPolicy::FromHours(hours) => ("from", Some(hours)),
         _ => ("never", None),
     };
-    let values = [
-        ("transfers", transfers.to_owned()),
-        ("transfer-hours", text_of(transfer_hours)),
-        ("code-hours", text_of(terms.code_hours)),
-        ("names", if terms.checks_names { "1" } else { "" }.to_owned()),
-    ];
-    values.map(|(name, value)| (name.to_owned(), value)).into()
+    // The policy and its hours are one setting.
+    let inputs = vec![("transfers".to_owned(), policy.to_owned()), ("transfer-hours".to_owned(), text_of(hours))];
+    let transfers = Field::list("transfers", &["transfer"], inputs, text_of(hours));
+    let transfers = match hours {
+        Some(_) => transfers.labelled("form-transfer-hours"),
+        None => transfers.labelled("resale-transfers").shown_as_key(&format!("resale-transfers-{policy}")),
+    };
+    [
+        transfers,
+        Field::text("code-hours", &text_of(terms.code_hours)),
+        Field::checkbox("names", terms.checks_names).labelled("resale-names"),
+    ]
 }
 
 async fn render(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
-    rejected: Option<(&Form, FieldErrors)>,
+    rejected: Option<RejectedForm<'_>>,
     done: Option<&str>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -104,12 +125,13 @@ async fn render(
         return visit.redirect(&path, None, None);
     }
     let status = with_retry(|| showtime.status_now()).await?;
+    let terms = with_retry(|| app.ctx.read_settings(id)).await?.settings.pass_terms();
     let doors = Millis::from_secs(u64::from(event_facts(&event).doors.unwrap_or(0)) * 60);
     let code = if rejected.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let late = with_retry(|| app.passes.find_late_mailing(&status, doors)).await?;
     let view = ResalePage {
         show: show(&showtime, Some(&event)),
-        forms: form_values(saved_values(status.sale.pass_rules.terms), rejected, done),
+        forms: form_state(&mut visit, &fields(terms), rejected, done),
         late_mailing: late.map(|it| LateMailing {
             emails: it.emails,
             per_minute: it.per_minute,

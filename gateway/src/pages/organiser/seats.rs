@@ -1,11 +1,13 @@
 //! Seats that are blocked or reserved for a channel. Organisers choose them on the map, or write them as text.
 
-use super::edit_conflicts::short_hash;
-use crate::common::error::out_of_bounds;
+use crate::cache::Layout;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::digest;
 use crate::common::list_error::ListError;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::section_behind_stage;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
@@ -13,20 +15,18 @@ use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{
-    AppState, BlocksChanged, IssuedChannelCode, StandingAreaStatus, WriteResult, format_seats, parse_seats,
-    summarise_seats,
+    BlocksChanged, IssuedChannelCode, StandingAreaStatus, WriteResult, format_seats, parse_seats, summarise_seats,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeSet;
 use vestibule_api::Code;
+use vestibule_api::hex::hex;
 use vestibule_cluster::succession::SOLD_BEFORE;
-use vestibule_engine::{BlockView, SeatId, ShowtimeId};
+use vestibule_engine::{BlockView, OCCUPIED_BLOCK_REASON, PLAN_BLOCK_REASON, SeatId, ShowtimeId};
 use vestibule_seatlist::whole_number;
-use vestibule_web::views::{
-    AreaPlaces, BlockRow, BlockedSeatsPage, ChannelCode, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
-};
+use vestibule_web::views::{AreaPlaces, BlockRow, BlockedSeatsPage, ChannelCode, SeatsDone, SeatsTyped, SeatsUndo};
 
 /// How many rows or whole sections are named for each block.
 const ROWS_NAMED: usize = 8;
@@ -53,50 +53,68 @@ struct Extras {
     list_error: Option<ListError>,
     refused: Option<Problem>,
     changed: BlocksChanged,
-    /// Blocks that somebody else has changed since the page was opened.
-    conflicts: Option<Vec<SavedField>>,
     /// Existing blocks that contain some of the seats to be blocked.
     overlaps: Vec<BlockView>,
     is_area_resized: bool,
     /// The name and the two values of an area whose form was rejected.
     rejected_area: Option<[String; 3]>,
-    has_area_conflict: bool,
 }
 
-/// A short hash of a block. The page embeds one for each block, to detect concurrent edits.
-fn block_fingerprint(block: &BlockView) -> String {
+/// The name of a block's field, which stays the same while its seats change.
+fn block_name(block: &BlockView) -> String {
+    let hash = digest(&[block.reason.as_bytes(), block.channel.as_deref().unwrap_or_default().as_bytes()]);
+    hex(&hash[..5])
+}
+
+fn block_field(block: &BlockView, layout: &Layout) -> Field {
     let seats: Vec<String> = block.seats.iter().map(|seat| seat.0.to_string()).collect();
-    short_hash(&format!("{}\n{}\n{}", block.reason, block.channel.as_deref().unwrap_or_default(), seats.join(" ")))
+    let mut places = summarise_seats(&block.seats, layout);
+    places.truncate(ROWS_NAMED);
+    let field = Field::text(&block_name(block), &seats.join(" ")).shown_as(places.join("; "));
+    match block.reason.as_str() {
+        PLAN_BLOCK_REASON => field.labelled("blocked-by-plan"),
+        SOLD_BEFORE => field.labelled("blocked-sold-before"),
+        OCCUPIED_BLOCK_REASON => field.labelled("blocked-occupied"),
+        "" => field.labelled("blocked-no-name"),
+        reason => field.labelled("blocked-seats").of_item(reason),
+    }
 }
 
-/// Finds blocks of these seats that another user created or changed after the page was loaded. A block that matches
+/// Whether these seats are in a block that somebody has made or changed since the page was loaded. A block that matches
 /// `wanted` (reason and channel) is ignored, because it comes from a duplicate submission.
-async fn find_conflicting_blocks(
-    app: &AppState,
-    caller: Caller,
-    id: ShowtimeId,
+async fn has_conflicting_blocks(
+    (id, caller): (ShowtimeId, Caller),
+    visit: &mut Visit,
     (form, seats): (&Form, &[SeatId]),
     wanted: Option<(&str, Option<&str>)>,
-) -> Result<Option<Vec<SavedField>>, Problem> {
-    let seen: Vec<&str> = form.text("seen").split(' ').collect();
-    if seen == [""] {
-        // The page was rendered by an older version.
-        return Ok(None);
-    }
-    let (showtime, blocks) = app.inventory.list_merged_blocks(caller, id).await?;
+) -> Result<bool, Problem> {
+    let app = visit.app.clone();
+    let (showtime, blocks) = with_retry(|| app.inventory.list_merged_blocks(caller, id)).await?;
     let seats: BTreeSet<&SeatId> = seats.iter().collect();
-    let is_unseen = |block: &&BlockView| {
-        let is_wanted = wanted == Some((&block.reason, block.channel.as_deref()));
-        !is_wanted
-            && block.seats.iter().any(|seat| seats.contains(seat))
-            && !seen.contains(&block_fingerprint(block).as_str())
-    };
-    let theirs = blocks.iter().filter(is_unseen).map(|block| {
-        let mut places = summarise_seats(&block.seats, &showtime.layout);
-        places.truncate(ROWS_NAMED);
-        SavedField { field: "kept".to_owned(), group: Some(block.reason.clone()), value: places.join("; ") }
-    });
-    Ok(Some(theirs.collect()).filter(|theirs: &Vec<_>| !theirs.is_empty()))
+    let mut edits = form.clone();
+    let mut fields = Vec::new();
+    for block in &blocks {
+        if wanted != Some((&block.reason, block.channel.as_deref())) && block.seats.iter().any(|it| seats.contains(it))
+        {
+            // The form has no input for a block, but it edits every block that has one of its seats.
+            edits.set(&block_name(block), vec!["edited".to_owned()]);
+            fields.push(block_field(block, &showtime.layout));
+        }
+    }
+    visit.merge(&edits, &fields);
+    Ok(visit.has_conflicts())
+}
+
+/// The fields of an area's form. The forms of all areas name their inputs alike, so the fields have other names.
+fn area_fields(index: usize, area: &StandingAreaStatus) -> [Field; 2] {
+    [("capacity", "area-capacity", area.size.capacity), ("kept", "area-blocked", area.size.kept_back)].map(
+        |(input, label, saved)| {
+            let inputs = vec![(input.to_owned(), saved.to_string())];
+            Field::list(&format!("{input}-{index}"), &[input], inputs, saved.to_string())
+                .labelled(label)
+                .of_item(&area.name)
+        },
+    )
 }
 
 /// `GET /organiser/showtimes/{id}/seats`
@@ -115,7 +133,7 @@ pub(crate) async fn show_blocks(
 pub(crate) async fn change(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -137,10 +155,13 @@ pub(crate) async fn change(
         let extras = Extras { typed: typed(None), lacks_name, wants_code, ..Extras::default() };
         return render_page(id, caller, visit, extras).await;
     }
-    let choose_seats = async || {
+    let parse = async || {
         let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
         let words = form.untrimmed("words").to_owned();
-        let mut seats = match app.ctx.file_pool.run(move || parse_seats(&words, &showtime.layout)).await? {
+        Ok::<_, Problem>(app.ctx.file_pool.run(move || parse_seats(&words, &showtime.layout)).await?)
+    };
+    let choose_seats = async {
+        let mut seats = match with_retry(parse).await? {
             Ok(seats) => seats,
             Err(error) => return Ok(Err(Extras { list_error: Some(error), ..Extras::default() })),
         };
@@ -148,11 +169,11 @@ pub(crate) async fn change(
             return Err(Problem::new(Code::NothingChosen, "no seats were entered").with("field", "words"));
         }
         let wanted = (written == SeatsDone::Kept).then_some((&*reason, channel.as_deref()));
-        if let Some(theirs) = find_conflicting_blocks(&app, caller, id, (&form, &seats), wanted).await? {
-            return Ok(Err(Extras { conflicts: Some(theirs), ..Extras::default() }));
+        if has_conflicting_blocks((id, caller), &mut visit, (&form, &seats), wanted).await? {
+            return Ok(Err(Extras::default()));
         }
         if let Some(wanted) = wanted {
-            let overlaps = app.inventory.find_conflicting_blocks(caller, id, &seats, wanted).await?;
+            let overlaps = with_retry(|| app.inventory.find_conflicting_blocks(caller, id, &seats, wanted)).await?;
             match form.text("overlap") {
                 "leave" => {
                     let theirs: BTreeSet<&SeatId> = overlaps.iter().flat_map(|block| &block.seats).collect();
@@ -175,12 +196,13 @@ pub(crate) async fn change(
     };
     // A retry of the write does not repeat the checks, which would take its finished batches for somebody else's change.
     let change = async {
-        match with_retry(choose_seats).await? {
+        match choose_seats.await? {
             Ok(seats) => with_retry(|| write(seats.clone())).await.map(Ok),
             Err(extras) => Ok(Err(extras)),
         }
     };
-    match change.await {
+    let changed = change.await;
+    match changed {
         Ok(Ok(changed)) if written == SeatsDone::Kept && channel.is_some() => {
             let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
             // If creating the code fails, the seats stay blocked and the block shows a retry button.
@@ -216,7 +238,7 @@ fn channel_for(name: &str) -> String {
 pub(crate) async fn release(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -227,20 +249,18 @@ pub(crate) async fn release(
             seat.and_then(|seat| blocks.into_iter().map(|block| block.seats).find(|seats| seats.contains(&seat)));
         let Some(seats) = seats else {
             // Somebody else has released them already.
-            return Ok(Ok(None));
+            return Ok(None);
         };
-        if let Some(theirs) = with_retry(|| find_conflicting_blocks(&app, caller, id, (&form, &seats), None)).await? {
-            return Ok(Err(theirs));
+        if has_conflicting_blocks((id, caller), &mut visit, (&form, &seats), None).await? {
+            return Ok(None);
         }
-        let changed = with_retry(|| app.inventory.unblock_in_batches(caller, id, seats.clone(), &form.key)).await?;
-        Ok::<_, Problem>(Ok(Some(changed)))
+        with_retry(|| app.inventory.unblock_in_batches(caller, id, seats.clone(), &form.key)).await.map(Some)
     };
-    match release.await {
-        Ok(Ok(Some(changed))) => render_result(id, caller, visit, (SeatsDone::Released, changed)).await,
-        Ok(Ok(None)) => redirect_to_blocks(visit, id, SeatsDone::Released, 0),
-        Ok(Err(theirs)) => {
-            render_page(id, caller, visit, Extras { conflicts: Some(theirs), ..Extras::default() }).await
-        }
+    let released = release.await;
+    match released {
+        Ok(Some(changed)) => render_result(id, caller, visit, (SeatsDone::Released, changed)).await,
+        Ok(None) if visit.has_conflicts() => render_page(id, caller, visit, Extras::default()).await,
+        Ok(None) => redirect_to_blocks(visit, id, SeatsDone::Released, 0),
         Err(problem) => render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
 }
@@ -267,45 +287,42 @@ pub(crate) async fn create_code(
     }
 }
 
-/// `POST /organiser/showtimes/{id}/seats/area`: changes an area's capacity or blocked places. Unedited fields are not
-/// saved, which preserves concurrent changes.
+/// `POST /organiser/showtimes/{id}/seats/area`: changes an area's capacity or blocked places.
 pub(crate) async fn resize_area(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let read = |name: &str| match form.text(name) {
-        text if text == form.text(&format!("{name}-was")) => Ok(None),
-        "" if name == "kept" => Ok(Some(0)),
-        text => whole_number(text).map(Some).ok_or_else(|| out_of_bounds(name, "expected a whole number")),
+    let name = form.text("area");
+    let areas = with_retry(|| app.inventory.list_areas(caller, id)).await?;
+    let Some((index, area)) = areas.iter().enumerate().find(|(_, area)| area.name == name) else {
+        let refused = Some(ServiceError::UnknownArea { area: name.to_owned() }.into());
+        return render_page(id, caller, visit, Extras { refused, ..Extras::default() }).await;
     };
-    let size = async || {
-        let wanted = [read("capacity")?, read("kept")?];
-        let now = app.inventory.list_areas(caller, id).await?.into_iter().find(|area| area.name == form.text("area"));
-        let now =
-            now.into_iter().flat_map(|area| [("capacity-was", area.size.capacity), ("kept-was", area.size.kept_back)]);
-        let is_theirs = |((was, now), wanted): ((&str, u32), Option<u32>)| {
-            wanted.is_some_and(|wanted| wanted != now) && form.text(was) != now.to_string()
-        };
-        if now.zip(wanted).any(is_theirs) {
-            return Err(Problem::new(Code::VersionMismatch, "somebody else has changed the area"));
-        }
-        Ok(app.inventory.size_area(caller, id, form.text("area"), wanted, &form.key).await?)
+    let merged = visit.merge(&form, &area_fields(index, area));
+    let edited = |input: &str| match merged.text(input) {
+        _ if !merged.is_edited(&format!("{input}-{index}")) => Ok(None),
+        "" if input == "kept" => Ok(Some(0)),
+        text => whole_number(text).map(Some).ok_or_else(|| out_of_bounds(input, "expected a whole number")),
     };
-    match with_retry(size).await {
-        Ok(written) => visit.redirect(&format!("{}?did=sized", path_of(id)), Some((id.group(), written.index)), None),
-        Err(problem) => {
-            // Unedited fields show their current values.
-            let typed = |name| if matches!(read(name), Ok(None)) { String::new() } else { form.text(name).to_owned() };
-            let typed = ["area", "capacity", "kept"].map(typed);
-            let has_area_conflict = problem.code() == Code::VersionMismatch;
-            let rejected_area = matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch).then_some(typed);
-            let extras = Extras { refused: Some(problem), rejected_area, has_area_conflict, ..Extras::default() };
-            render_page(id, caller, visit, extras).await
+    let resize = async || {
+        let wanted = [edited("capacity")?, edited("kept")?];
+        app.inventory.size_area(caller, id, name, wanted, Some(area.size), &form.key).await
+    };
+    let mut refused = None;
+    if !visit.has_conflicts() {
+        match with_retry(resize).await {
+            Ok(written) => {
+                return visit.redirect(&format!("{}?did=sized", path_of(id)), Some((id.group(), written.index)), None);
+            }
+            Err(problem) => refused = visit.note_conflict(problem).err(),
         }
     }
+    let typed = ["area", "capacity", "kept"].map(|input| merged.text(input).to_owned());
+    let rejected_area = refused.as_ref().is_none_or(|it| it.code() == Code::OutOfBounds).then_some(typed);
+    render_page(id, caller, visit, Extras { refused, rejected_area, ..Extras::default() }).await
 }
 
 /// Shows the result, an undo button, and any seats that could not be blocked.
@@ -346,8 +363,9 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     let layout = &showtime.layout;
     // If this fails, the seats are shown with the reason alone.
     let replaced = app.sales.get_showtime_replacements(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
-    // It begins with a word, so that a page without blocks has one as well.
-    let seen = blocks.iter().map(block_fingerprint).fold("blocks".to_owned(), |seen, mark| format!("{seen} {mark}"));
+    // A page without blocks must say that it has seen none.
+    visit.mark_seen(&[Field::text("blocks", "")]);
+    visit.mark_seen(&Vec::from_iter(blocks.iter().map(|block| block_field(block, layout))));
     let blocks = blocks.into_iter().filter_map(|block| {
         let mut places = summarise_seats(&block.seats, layout);
         let more = places.len().saturating_sub(ROWS_NAMED);
@@ -378,7 +396,10 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         channel: block.channel,
     };
     let undo = extras.changed.unblocked.into_iter().map(in_words);
-    let areas = with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    let areas = with_retry(|| app.inventory.list_areas(caller, id)).await?;
+    for (index, area) in areas.iter().enumerate() {
+        visit.mark_seen(&area_fields(index, area));
+    }
     let view = BlockedSeatsPage {
         taken: format_seats(&taken, layout),
         venue: showtime.info.venue.to_string(),
@@ -399,16 +420,12 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         wants_code: extras.wants_code,
         is_area_resized: extras.is_area_resized,
         rejected_area: extras.rejected_area,
-        has_area_conflict: extras.has_area_conflict,
         behind_stage: section_behind_stage(&showtime, cached_event.as_deref()),
-        areas,
+        areas: areas.into_iter().map(area_places).collect(),
         list_error: extras.list_error.map(list_error_view),
-        seen,
-        conflicts: extras.conflicts,
     };
     let status = match &extras.refused {
         Some(problem) => problem.status(),
-        None if view.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
         None if !view.overlaps.is_empty() => StatusCode::CONFLICT,
         None if view.lacks_name || view.list_error.is_some() => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,

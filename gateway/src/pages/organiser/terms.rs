@@ -1,52 +1,108 @@
-//! The settings of a sale that can be changed later: when it opens and ends, how much one person can buy, and the time
-//! for choosing and paying. The form is turned into the body of `PATCH /showtimes/{id}/sale`, so both have the same
-//! checks.
+//! The page with the terms of a published sale: its times and limits, bank transfers, returns and its Raft group.
 
-use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use super::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
-use super::form_state::RejectedForm;
+use super::fields::PlannerErrors;
+use super::form_state::{RejectedForm, form_state};
 use super::run_page::next_path;
+use super::sale_form::{SaleEdits, SaleForm, errors_of_refusal};
 use super::timetable::{Question, ask_before_saving};
 use super::{return_terms, transfer_terms};
-use crate::cache::{CachedEvent, Showtime, Status};
+use crate::cache::CachedEvent;
+use crate::drand::with_round;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader, RefusedField};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{AppState, DedicatedGroupStatus, DedicatedPlacement, Edit, RelocationBlocker, SaleChange};
+use crate::services::{AppState, DedicatedGroupStatus, DedicatedPlacement, Edit, RelocationBlocker};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use serde_json::{Map, Value, json};
-use vestibule_api::bodies::sale::SaleInput;
-use vestibule_api::time::Time;
-use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, ShowtimeId, Timestamp};
-use vestibule_web::views::{DedicatedGroupView, Fixed, PlannerFieldError, SaleTerms, SavedField, TransferForm};
+use vestibule_engine::{Patch, SettingValue, ShowtimeId, ShowtimeSettings, Timestamp};
+use vestibule_web::views::{DedicatedGroupView, Fixed, Forms, SaleTerms, SavedField, SavedValue, TransferForm};
 
-const MINUTE: u64 = 60_000;
-/// Maximum time for choosing seats, in minutes: one day.
-const SESSION_MINUTES_MAX: u32 = 1_440;
-/// Maximum time for paying, in minutes. Buyers can extend it ten times, as WCAG 2.2.1 requires, and the total stays
-/// within a day.
-const HOLD_MINUTES_MAX: u32 = 120;
-const HOLD_PERIODS_MAX: u32 = 11;
+/// Something that a form switches on and off, and whose terms it sets.
+struct Offer {
+    /// The hidden input that the form has while it is on.
+    input: &'static str,
+    label: &'static str,
+    is_on: fn(&ShowtimeSettings) -> bool,
+    refused: RefusedField<'static>,
+}
 
-/// For each field of the API, the field of the form that shows its errors.
-const FIELDS: [(&str, &str, PlannerFieldError); 9] = [
-    ("prequeueAt", "opens", PlannerFieldError::Order),
-    ("opensAt", "opens", PlannerFieldError::Order),
-    ("beacon", "opens", PlannerFieldError::Order),
-    ("closesAt", "closes", PlannerFieldError::Order),
-    ("maxSeatsPerHold", "seats", PlannerFieldError::Number),
-    ("maxSeatsPerBuyer", "seats", PlannerFieldError::Number),
-    ("admission.sessionSeconds", "choose", PlannerFieldError::Number),
-    ("holdSeconds", "minutes", PlannerFieldError::Number),
-    ("holdTotalSeconds", "minutes", PlannerFieldError::Number),
-];
+const TRANSFERS: Offer = Offer {
+    input: "offered",
+    label: "payment-method-transfer",
+    is_on: |it| it.transfers_until.is_some(),
+    refused: ("until", "until", "until"),
+};
+
+const RETURNS: Offer = Offer {
+    input: "allowed",
+    label: "terms-returns",
+    is_on: |it| it.returns_until.is_some(),
+    refused: ("until", return_terms::UNTIL, return_terms::UNTIL),
+};
+
+impl Offer {
+    /// Like [`Visit::merge`]. Saving the terms must not switch on again what somebody has switched off meanwhile.
+    fn merge(&self, visit: &mut Visit, form: &Form, fields: &[Field], settings: &ShowtimeSettings) -> Form {
+        let merged = visit.merge(form, fields);
+        self.note_if_switched_off(visit, form, settings);
+        merged
+    }
+
+    fn note_if_switched_off(&self, visit: &mut Visit, form: &Form, settings: &ShowtimeSettings) {
+        if form.has(self.input) && !(self.is_on)(settings) {
+            let value = SavedValue::Key("edit-conflict-off".to_owned());
+            visit.frame.conflicts = Some(vec![SavedField { label: self.label.to_owned(), item: None, value }]);
+        }
+    }
+
+    fn form_state(
+        &self,
+        visit: &mut Visit,
+        (settings, fields): (&ShowtimeSettings, &[Field]),
+        rejected: Option<RejectedForm<'_>>,
+        done: Option<&str>,
+    ) -> Forms {
+        let form = rejected.as_ref().map(|it| it.form);
+        let mut forms = form_state(visit, fields, rejected, done);
+        if let Some(form) = form {
+            self.note_if_switched_off(visit, form, settings);
+        }
+        forms.values.remove(self.input);
+        if (self.is_on)(settings) {
+            forms.values.insert(self.input.to_owned(), "yes".to_owned());
+        }
+        forms
+    }
+
+    /// Saves the values of a form, or says why not.
+    async fn save(
+        &self,
+        (id, caller): (ShowtimeId, Caller),
+        visit: &mut Visit,
+        form: &Form,
+        patch: Result<Patch<SettingValue>, FieldErrors>,
+    ) -> Result<(), (FieldErrors, Option<Problem>)> {
+        if visit.has_conflicts() {
+            return Err((FieldErrors::new(), None));
+        }
+        let patch = patch.map_err(|errors| (errors, None))?;
+        let app = visit.app.clone();
+        let Err(problem) = with_retry(|| app.sales.patch_settings(caller, id, &form.key, patch.clone())).await else {
+            return Ok(());
+        };
+        Err(match FormReader::new(form).reject_refused(problem, &[self.refused]) {
+            Ok(errors) => (errors, None),
+            Err(problem) => (FieldErrors::new(), visit.note_conflict(problem).err()),
+        })
+    }
+}
 
 /// `GET /organiser/showtimes/{id}/sale`
 pub(crate) async fn show_terms(
@@ -71,13 +127,11 @@ struct Extras<'a> {
     form: Option<&'a Form>,
     errors: PlannerErrors,
     problem: Option<Problem>,
-    /// Changes that another user saved after the page was loaded.
-    conflicts: Option<Vec<SavedField>>,
     /// The bank transfer form, if it was rejected.
     offer: Option<RejectedForm<'a>>,
     is_offer_saved: bool,
     /// The returns form, if it was rejected.
-    returns: Option<&'a Form>,
+    returns: Option<RejectedForm<'a>>,
     are_returns_saved: bool,
     is_for_all_dates: bool,
     has_moved: bool,
@@ -87,66 +141,56 @@ struct Extras<'a> {
 pub(crate) async fn change(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let status = with_retry(|| showtime.status_now()).await?;
-    let cached_event = load_event(&app, &showtime).await;
-    let clock =
-        VenueTimeZone::of(cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
-    let mut wrong = PlannerErrors::new();
-    let mut both = form.clone();
-    let conflicts = merge_concurrent_changes(fields(&status, &clock), &mut both);
-    let body = parse_sale_patch(&both, &showtime, &status, &clock, app.ctx.clock.now(), &mut wrong);
-    // There is no conflict if this form changes nothing.
-    let conflicts = Some(conflicts).filter(|conflicts| !conflicts.is_empty() && !body.is_empty());
-    if !wrong.is_empty() || conflicts.is_some() || form.has("edit") {
-        return render_page(
-            id,
-            caller,
-            visit,
-            false,
-            Extras { form: Some(&both), errors: wrong, conflicts, ..Extras::default() },
-        )
-        .await;
-    }
-    if body.is_empty() {
-        return finish_change(id, visit, &form, None);
-    }
-    let input: SaleInput = serde_json::from_value(Value::Object(body)).map_err(Problem::internal)?;
-    let patch = SaleChange::from(input).patch(&status.view.sale);
-    if let Ok(patch) = &patch
-        && !form.has("sure")
-        && (patch.opens_at.is_some() || patch.closes_at.is_some())
-        && patch.apply(&status.view.sale).validate().is_ok()
+    let before = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
+    let sale_form = SaleForm { showtime: &showtime, status: &status, settings: &before, clock: &clock };
+    let merged = visit.merge(&form, &sale_form.fields());
+    let rejected = |errors, problem| Extras { form: Some(&form), errors, problem, ..Extras::default() };
+    let refused = |problem: Problem| rejected(errors_of_refusal(problem.field().unwrap_or_default()), Some(problem));
+    let SaleEdits { times, mut values } = match sale_form.parse(&merged, app.ctx.clock.now()) {
+        Ok(edits) if !visit.has_conflicts() && !form.has("edit") => edits,
+        parsed => return render_page(id, caller, visit, false, rejected(parsed.err().unwrap_or_default(), None)).await,
+    };
+    let times = match with_round(times, None, &before.sale()) {
+        Ok(times) => times,
+        Err(error) => return render_page(id, caller, visit, false, refused(error.into())).await,
+    };
+    if !form.has("sure")
+        && (times.opens_at.is_some() || times.closes_at.is_some())
+        && times.apply(&before.sale()).validate().is_ok()
     {
-        let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Sale(patch))).await?;
+        let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Sale(&times))).await?;
         if preview.has_conflicts() || preview.moves_phases() {
             let question = Question { path: "sale", preview, prices: Vec::new() };
             return ask_before_saving(id, caller, visit, &form, question).await;
         }
     }
-    let changed = match patch {
-        Ok(patch) => with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await,
-        Err(error) => Err(error.into()),
-    };
-    match changed {
-        Ok(sale) => finish_change(id, visit, &form, Some(sale.index)),
+    values.extend(SettingValue::of_sale_patch(&times));
+    let mut patch = Patch::new(values).unless_changed_since(&before);
+    if times.opens_at.is_some() {
+        // Both follow the opening, also if they are not set yet.
+        patch
+            .expected
+            .extend([SettingValue::PrequeueAt(before.prequeue_at), SettingValue::Beacon(before.beacon.clone())]);
+    }
+    match with_retry(|| app.sales.patch_settings(caller, id, &form.key, patch.clone())).await {
+        Ok(written) => finish_change(id, visit, &form, written.index),
         Err(problem) => {
-            let field = problem.field().unwrap_or_default();
-            let of_form = FIELDS.iter().filter(|(name, _, _)| *name == field);
-            let wrong = of_form.map(|(_, name, wrong)| ((*name).to_owned(), *wrong)).collect();
-            let extras = Extras { form: Some(&both), errors: wrong, problem: Some(problem), ..Extras::default() };
+            let extras = visit.note_conflict(problem).map_or_else(refused, |()| rejected(PlannerErrors::new(), None));
             render_page(id, caller, visit, false, extras).await
         }
     }
 }
 
-fn finish_change(id: ShowtimeId, visit: Visit, form: &Form, index: Option<u64>) -> Result<Response, Problem> {
+fn finish_change(id: ShowtimeId, visit: Visit, form: &Form, index: u64) -> Result<Response, Problem> {
     let settings = ["opening", "closing", "limits", "timers"].map(str::to_owned);
-    visit.redirect(&next_path(id, form, "sale?done=1", &settings), index.map(|index| (id.group(), index)), None)
+    visit.redirect(&next_path(id, form, "sale?done=1", &settings), Some((id.group(), index)), None)
 }
 
 fn count_other_dates(app: &AppState, id: ShowtimeId, event: &CachedEvent) -> usize {
@@ -161,8 +205,9 @@ pub(crate) async fn set_limit_by_email(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let counts = Some(form.text("count") == "yes");
-    match with_retry(|| app.sales.update_email_limit(caller, id, &form.key, counts)).await {
+    with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let patch = Patch::new([SettingValue::CountsAddresses(form.text("count") == "yes")]);
+    match with_retry(|| app.sales.patch_settings(caller, id, &form.key, patch.clone())).await {
         Ok(_) => visit.redirect(&format!("/organiser/showtimes/{id}/sale?done=1"), None, None),
         Err(problem) => {
             render_page(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await
@@ -197,6 +242,7 @@ fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> Dedi
         Err(RelocationBlocker::Live) => "live",
         Err(RelocationBlocker::NotSelling) => "not-selling",
         Err(RelocationBlocker::PlanChanged) => "other-plan",
+        Err(RelocationBlocker::HasFormerSales) => "former-sales",
         Err(RelocationBlocker::NoGroupAvailable) => "none-left",
     };
     DedicatedGroupView { until: group.until.map(|until| moment(until, zone)), others: group.others, placement }
@@ -206,155 +252,55 @@ fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> Dedi
 pub(crate) async fn offer_transfers(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    let clock = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
-    let terms = (!form.has("stop")).then(|| transfer_terms::parse_form(&form, &showtime, &clock, app.ctx.clock.now()));
-    let extras = match terms.transpose() {
-        Ok(terms) => match with_retry(|| app.bank_transfers.offer_transfer(caller, id, &form.key, terms)).await {
-            Ok(_) => {
-                return visit.redirect(
-                    &next_path(id, &form, "sale?transfers=1#transfers", &["transfers".to_owned()]),
-                    None,
-                    None,
-                );
-            }
-            Err(problem) => Extras { problem: Some(problem), ..Extras::default() },
-        },
-        Err(wrong) => Extras { offer: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() },
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let before = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
+    let patch = if form.has("stop") {
+        Ok(Patch::new(transfer_terms::stopping_values()))
+    } else {
+        let merged = TRANSFERS.merge(&mut visit, &form, &transfer_terms::fields(&before, &showtime, &clock), &before);
+        let values = transfer_terms::parse_form(&merged, &before, (&showtime, &clock, app.ctx.clock.now()));
+        values.map(|values| Patch::new(values).unless_changed_since(&before))
     };
-    render_page(id, caller, visit, false, extras).await
+    let Err((errors, problem)) = TRANSFERS.save((id, caller), &mut visit, &form, patch).await else {
+        return visit.redirect(
+            &next_path(id, &form, "sale?transfers=1#transfers", &["transfers".to_owned()]),
+            None,
+            None,
+        );
+    };
+    let offer = Some(RejectedForm { form: &form, errors });
+    render_page(id, caller, visit, false, Extras { offer, problem, ..Extras::default() }).await
 }
 
 /// `POST /organiser/showtimes/{id}/sale/returns`: allows returns, or forbids them with `stop`.
 pub(crate) async fn set_return_terms(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    let mut extras = Extras { returns: Some(&form), ..Extras::default() };
-    if let Some(change) = return_terms::parse_form(&form, &VenueTimeZone::of(cached_event.zone(showtime.info.venue))) {
-        match with_retry(|| app.passes.change_return_terms(caller, id, change, &form.key)).await {
-            Ok(_) => return visit.redirect(&format!("/organiser/showtimes/{id}/sale?returns=1#returns"), None, None),
-            Err(problem) if problem.field().is_some() => {}
-            Err(problem) => extras = Extras { problem: Some(problem), ..Extras::default() },
-        }
-    }
-    render_page(id, caller, visit, false, extras).await
-}
-
-/// The changed settings, as the API names them. Fields that were not edited are left out: they show whole minutes, and
-/// a setting may be more precise.
-fn parse_sale_patch(
-    form: &Form,
-    showtime: &Showtime,
-    status: &Status,
-    clock: &VenueTimeZone,
-    now: Timestamp,
-    wrong: &mut PlannerErrors,
-) -> Map<String, Value> {
-    let sale = &status.view.sale;
-    let before = terms(status, clock);
-    let is_new = |name: &str, before: &str| form.text(name) != before;
-    let mut body = Map::new();
-    let mut time = |name: &str, before: &str, is_fixed: bool| {
-        if is_fixed || !is_new(name, before) {
-            return None;
-        }
-        let at = clock.parse(form.text(name), form.text(&format!("{name}-which")), &[]);
-        let error = match at {
-            _ if form.text(name).is_empty() => None,
-            Err(error) => Some(error),
-            Ok(at) => (at <= now).then_some(PlannerFieldError::Passed),
-        };
-        wrong.extend(error.map(|error| (name.to_owned(), error)));
-        Some(at.ok())
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let before = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
+    let patch = if form.has("stop") {
+        Ok(Patch::new([SettingValue::ReturnsUntil(None)]))
+    } else {
+        let fields = return_terms::fields(&before, (&showtime, &clock, app.ctx.clock.now()));
+        let merged = RETURNS.merge(&mut visit, &form, &fields, &before);
+        return_terms::parse_form(&merged, &before, &clock)
+            .map(|values| Patch::new(values).unless_changed_since(&before))
     };
-    let opens = time("opens", &before.opens, is_opening_fixed(status));
-    let closes = time("closes", &before.closes, status.view.state == QueueState::Closed);
-    // A sale without an end closes when the show begins.
-    let closes = closes.map(|at| at.unwrap_or(showtime.starts_at()));
-    let opens_at = opens.unwrap_or(sale.opens_at);
-    let closes_at = closes.or(sale.closes_at);
-    if (opens.is_some() || closes.is_some()) && opens_at.zip(closes_at).is_some_and(|(opens, closes)| opens >= closes) {
-        wrong.entry(if closes.is_some() { "closes" } else { "opens" }.to_owned()).or_insert(PlannerFieldError::Order);
-    }
-    if let Some(opens) = opens {
-        body.insert("opensAt".to_owned(), json!(opens.map(Time::from)));
-        // Keep the same interval between the pre-queue and the opening.
-        if let (QueueState::Scheduled, Some(joins), Some(old), Some(new)) =
-            (status.view.state, sale.prequeue_at, sale.opens_at, opens)
-        {
-            let joins = Timestamp(new.0.saturating_sub((old - joins).0));
-            body.insert("prequeueAt".to_owned(), json!(Time::from(joins)));
-        }
-    }
-    if let Some(closes) = closes {
-        body.insert("closesAt".to_owned(), json!(Time::from(closes)));
-    }
-    if is_new("seats", &before.seats) {
-        let seats = parse_number_field(form, "seats", SEATS_PER_HOLD_MAX, wrong);
-        body.insert("maxSeatsPerHold".to_owned(), json!(seats));
-        body.insert("maxSeatsPerBuyer".to_owned(), json!(seats));
-    }
-    if before.choose.as_ref().is_some_and(|before| is_new("choose", before)) {
-        let secs = parse_number_field(form, "choose", SESSION_MINUTES_MAX, wrong) * 60;
-        body.insert("admission".to_owned(), json!({"sessionSeconds": secs}));
-    }
-    if is_new("minutes", &before.minutes) {
-        let secs = parse_number_field(form, "minutes", HOLD_MINUTES_MAX, wrong) * 60;
-        body.insert("holdSeconds".to_owned(), json!(secs));
-        body.insert("holdTotalSeconds".to_owned(), json!(secs * HOLD_PERIODS_MAX));
-    }
-    body
-}
-
-/// Whether this page cannot change the opening: it has passed, entrants of a draw rely on it, or it is a round's.
-fn is_opening_fixed(status: &Status) -> bool {
-    let view = &status.view;
-    let sale = &status.view.sale;
-    let is_ahead = matches!(view.state, QueueState::Scheduled | QueueState::Prequeue);
-    let has_plan = sale.method == Method::Draw && sale.beacon.is_some();
-    !is_ahead || status.tour().is_some() || has_plan && (view.joined > 0 || view.entrants > 0)
-}
-
-/// The fields with the current settings.
-struct Terms {
-    opens: String,
-    closes: String,
-    seats: String,
-    choose: Option<String>,
-    minutes: String,
-}
-
-fn terms(status: &Status, clock: &VenueTimeZone) -> Terms {
-    let sale = &status.view.sale;
-    let write = |at: Option<Timestamp>| at.map(|at| clock.format(at)).unwrap_or_default();
-    let minutes = |span: Millis| span.0.div_ceil(MINUTE).to_string();
-    let has_queue = matches!(sale.method, Method::Draw | Method::Fifo);
-    Terms {
-        opens: write(sale.opens_at),
-        closes: write(sale.closes_at),
-        seats: sale.seats_per_buyer_max.to_string(),
-        choose: has_queue.then(|| minutes(sale.admission.session_ttl)),
-        minutes: minutes(sale.hold_ttl),
-    }
-}
-
-/// The fields that can still be changed, as they are now.
-fn fields(status: &Status, clock: &VenueTimeZone) -> Vec<Field> {
-    let now = terms(status, clock);
-    let mut fields = vec![Field::new("seats", &now.seats), Field::new("minutes", &now.minutes)];
-    fields.extend((!is_opening_fixed(status)).then(|| Field::time("opens", &now.opens)));
-    fields.extend((status.view.state != QueueState::Closed).then(|| Field::time("closes", &now.closes)));
-    fields.extend(now.choose.map(|choose| Field::new("choose", &choose)));
-    fields
+    let Err((errors, problem)) = RETURNS.save((id, caller), &mut visit, &form, patch).await else {
+        return visit.redirect(&format!("/organiser/showtimes/{id}/sale?returns=1#returns"), None, None);
+    };
+    let returns = Some(RejectedForm { form: &form, errors });
+    render_page(id, caller, visit, false, Extras { returns, problem, ..Extras::default() }).await
 }
 
 async fn render_page(
@@ -364,54 +310,52 @@ async fn render_page(
     written: bool,
     extras: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let Extras { form, errors: wrong, problem, conflicts, offer, returns, .. } = extras;
+    let Extras { form, errors: wrong, problem, offer, returns, .. } = extras;
     let app = visit.app.clone();
     visit.path = format!("/organiser/showtimes/{id}/sale");
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let status = with_retry(|| showtime.status_now()).await?;
     if let Some(path) = super::cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
     }
-    let cached_event = load_event(&app, &showtime).await;
-    let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+    let settings = with_retry(|| app.ctx.read_settings(id)).await?.settings;
+    let has_account = with_retry(|| app.sales.has_bank_account(showtime.info.organisation)).await?;
+    // The page still works if this query fails, for example during an upgrade.
+    let dedicated_group = app.sales.get_dedicated_group(caller, id).await.ok();
+    let zone = event.zone(showtime.info.venue);
     let clock = VenueTimeZone::of(zone);
-    let sale = &status.view.sale;
-    let now = terms(&status, &clock);
-    let fixed = |is_fixed: bool, at: Option<Timestamp>| is_fixed.then(|| Fixed { at: at.map(|at| moment(at, zone)) });
     let status_code = match &problem {
         Some(problem) => problem.status(),
-        None if conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
         None if wrong.is_empty() && offer.is_none() && returns.is_none() => StatusCode::OK,
         None => StatusCode::UNPROCESSABLE_ENTITY,
     };
-    let (offered, has_account) = with_retry(|| app.bank_transfers.get_transfer_terms(caller, id)).await?;
-    let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, extras.is_offer_saved);
-    // The page still works if these queries fail, for example during an upgrade.
-    let dedicated_group = app.sales.get_dedicated_group(caller, id).await.ok();
-    let return_terms = app.passes.get_return_terms(caller, id).await.ok();
-    let has_email_limit = with_retry(|| app.sales.has_email_limit(id)).await?;
-    let context = (&*showtime, &clock, app.ctx.clock.now());
+
+    let sale_form = SaleForm { showtime: &showtime, status: &status, settings: &settings, clock: &clock };
+    let rejected = form.map(|form| RejectedForm { form, errors: FieldErrors::new() });
+    let Forms { values: mut typed, saved, .. } = form_state(&mut visit, &sale_form.fields(), rejected, None);
+    typed.retain(|name, _| saved.contains_key(name));
+    let fields = transfer_terms::fields(&settings, &showtime, &clock);
+    let transfers =
+        TRANSFERS.form_state(&mut visit, (&settings, &fields), offer, extras.is_offer_saved.then_some("transfers"));
+    let fields = return_terms::fields(&settings, (&showtime, &clock, app.ctx.clock.now()));
+    let returns =
+        RETURNS.form_state(&mut visit, (&settings, &fields), returns, extras.are_returns_saved.then_some("returns"));
+    let fixed = |is_fixed: bool, at: Option<Timestamp>| is_fixed.then(|| Fixed { at: at.map(|at| moment(at, zone)) });
     let view = SaleTerms {
-        show: show(&showtime, cached_event.as_deref()),
+        show: show(&showtime, Some(&event)),
         zone: zone.unwrap_or("UTC").to_owned(),
-        opens: submitted_or_saved(form, "opens", || now.opens),
-        opens_fixed: fixed(is_opening_fixed(&status), sale.opens_at),
-        closes: submitted_or_saved(form, "closes", || now.closes),
-        closes_fixed: fixed(status.view.state == QueueState::Closed, sale.closes_at),
-        seats: submitted_or_saved(form, "seats", || now.seats),
-        choose: now.choose.map(|now| submitted_or_saved(form, "choose", || now)),
-        minutes: submitted_or_saved(form, "minutes", || now.minutes),
+        typed,
+        opens_fixed: fixed(sale_form.is_opening_fixed(), settings.opens_at),
+        closes_fixed: fixed(sale_form.is_closing_fixed(), settings.closes_at),
         wrong,
         done: written,
-        has_email_limit,
-        other_dates: cached_event.as_deref().map_or(0, |cached_event| count_other_dates(&app, id, cached_event) as u64),
+        has_email_limit: settings.counts_addresses,
+        other_dates: count_other_dates(&app, id, &event) as u64,
         is_for_all_dates: extras.is_for_all_dates || form.is_some_and(|form| !form.text("all").is_empty()),
         transfers: Some(TransferForm { forms: transfers, has_account }),
-        returns: return_terms.map(|terms| return_terms::fields(terms, context, returns, extras.are_returns_saved)),
+        returns: Some(returns),
         dedicated_group: dedicated_group.map(|group| dedicated_group_view(group, zone)),
         has_moved: extras.has_moved,
-        seen: field_fingerprints(&fields(&status, &clock)),
-        conflicts,
     };
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(error_notice);
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;

@@ -5,12 +5,12 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{InheritedTerms, Misfit, Preview, Slot};
+use crate::services::{Misfit, Preview, Slot};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::ShowtimeId;
-use vestibule_web::views::{ConfirmTimes, InheritedView, PriceRow, TimeRow};
+use vestibule_web::views::{ConfirmTimes, PriceRow, TimeRow};
 
 /// The table of `organiser/timetable.html`.
 pub(super) fn timetable_rows(preview: &Preview, zone: Option<&str>) -> Vec<TimeRow> {
@@ -21,6 +21,7 @@ pub(super) fn timetable_rows(preview: &Preview, zone: Option<&str>) -> Vec<TimeR
             Slot::Opening => "opening",
             Slot::Phase(_) => "phase",
             Slot::TypeEnd(_) => "type",
+            Slot::PromoEnd(_) => "promo",
             Slot::Transfers => "transfers",
             Slot::Returns => "returns",
             Slot::Closing => "closing",
@@ -42,13 +43,6 @@ pub(super) fn timetable_rows(preview: &Preview, zone: Option<&str>) -> Vec<TimeR
         rows.push(TimeRow { kind, name, before, after: moment(it.after, zone), misfit });
     }
     rows
-}
-
-/// The values of `organiser/plan/inherited.html`. `None` if there is nothing to say.
-pub(super) fn inherited_view(terms: &InheritedTerms, loses_codes: bool, zone: Option<&str>) -> Option<InheritedView> {
-    let InheritedTerms { is_restricted, has_phase_prices, .. } = *terms;
-    let view = InheritedView { rows: timetable_rows(&terms.times, zone), is_restricted, has_phase_prices, loses_codes };
-    (!view.rows.is_empty() || is_restricted || has_phase_prices || loses_codes).then_some(view)
 }
 
 /// What a form would change, beyond what was typed.

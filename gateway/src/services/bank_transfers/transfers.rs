@@ -11,16 +11,14 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::card_payments::{extract_recorded_order, payment_id};
 use crate::services::payments::outflows::{Outflow, rounded_for_cash};
 use crate::services::payments::refund_routing::{NextRefundStatus, counter_payout_max, tender_of};
-use crate::services::payments::transfer_terms::payee_from_profile;
 use crate::tokens::Caller;
 use jiff::civil::Date;
-use vestibule_api::convert::time::time_text;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    AwaitTransferUntil, BoughtView, GetProfiles, InGroup, Money, MoneyView, OfferTransfer, OrderId, OrderState,
-    OrganisationId, PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter, Refusal,
-    RemembersRequest, RequestId, SetTransferDeadline, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
+    AwaitTransferUntil, BoughtView, GetProfiles, InGroup, Money, MoneyView, OrderId, OrderState, OrganisationId,
+    PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter, Refusal, RemembersRequest,
+    RequestId, SetTransferDeadline, ShardCommand, Timestamp,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -62,49 +60,6 @@ impl BankTransferService {
     ) -> Result<Profile, ServiceError> {
         let of = ProfileOf::Organisation(organisation);
         Ok(self.ctx.cluster.ask(GetProfiles(vec![of]), consistency).await?.remove(&of).unwrap_or_default())
-    }
-
-    /// A sale's bank transfer terms, and whether the caller's organisation has a bank account.
-    pub(crate) async fn get_transfer_terms(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-    ) -> Result<(Option<TransferTerms>, bool), ServiceError> {
-        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        showtime.read_terms(Consistency::Linearizable).await?;
-        let profile = self.get_organisation_profile(showtime.info.organisation, Consistency::Linearizable).await?;
-        Ok((showtime.terms().transfer, payee_from_profile(|name| profile.get(name).cloned()).is_some()))
-    }
-
-    /// Enables or disables payment by bank transfer for a showtime.
-    pub(crate) async fn offer_transfer(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        key: &IdempotencyKey,
-        terms: Option<TransferTerms>,
-    ) -> Result<WriteResult<()>, ServiceError> {
-        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        if let Some(TransferTerms { until, .. }) = terms {
-            if until <= self.ctx.clock.now() {
-                return Err(out_of_bounds("until", format!("{} has passed", time_text(until))));
-            }
-            if !self.get_transfer_terms(caller, id).await?.1 {
-                return Err(out_of_bounds(
-                    "iban",
-                    "the seller has no bank account yet: set accountHolder and iban first",
-                ));
-            }
-        }
-        let command = ShardCommand::OfferTransfer(OfferTransfer { showtime: id, terms });
-        let written = self
-            .ctx
-            .cluster
-            .shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command)
-            .await?
-            .into_write_result(None, |_| Ok(()))?;
-        showtime.read_terms(Consistency::AppliedMin(written.index)).await?;
-        Ok(written)
     }
 
     /// Keeps an order open for a bank transfer. Any open hosted-page payment is cancelled first.

@@ -3,9 +3,9 @@
 use super::service::InventoryService;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use vestibule_engine::{AreaCounts, AreaSize, GetAreaSizes, GetSeats, ShardCommand, ShowtimeId, SizeArea};
+use vestibule_engine::{AreaCounts, AreaSize, GetSeats, Patch, SettingValue, ShowtimeId};
 
 /// The organiser's view of a standing area.
 pub(crate) struct StandingAreaStatus {
@@ -27,7 +27,7 @@ impl InventoryService {
             return Ok(Vec::new());
         }
         let seats = self.ctx.cluster.read(GetSeats(id)).await?.ok_or_else(no_such_showtime)?;
-        let mut sizes = self.ctx.cluster.read(GetAreaSizes(id)).await?.into_iter();
+        let mut sizes = self.ctx.read_settings(id).await?.settings.area_sizes().into_iter();
         let areas = showtime.layout.map.areas.iter().zip(seats.areas).map(|(area, counts)| {
             let size = sizes.next().unwrap_or(AreaSize { capacity: counts.capacity, kept_back: 0 });
             StandingAreaStatus { name: area.name.clone(), size, counts }
@@ -44,16 +44,18 @@ impl InventoryService {
         Ok(areas)
     }
 
-    /// Updates an area's capacity, its number of blocked places, or both.
+    /// Updates an area's capacity, its number of blocked places, or both. With `read`, a size from
+    /// [`Self::list_areas`], it does so only if they still have those values.
     pub(crate) async fn size_area(
         &self,
         caller: Caller,
         id: ShowtimeId,
         name: &str,
         [capacity, blocked]: [Option<u32>; 2],
+        read: Option<AreaSize>,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let area =
             showtime.layout.map.area_id(name).ok_or_else(|| ServiceError::UnknownArea { area: name.to_owned() })?;
         let earlier = if capacity.is_some() { self.sales.seats_of_replaced_sales(id).await? } else { Vec::new() };
@@ -62,10 +64,16 @@ impl InventoryService {
         let too_small =
             || out_of_bounds("capacity", format!("{taken} places are taken in the sales that this one replaced"));
         let capacity = capacity.map(|all| all.checked_sub(taken).ok_or_else(too_small)).transpose()?;
-        let command = ShardCommand::SizeArea(SizeArea { showtime: id, area, capacity, kept_back: blocked });
-        let applied =
-            self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
-        showtime.record_change(applied.position.index);
-        applied.into_write_result(None, |_| Ok(()))
+
+        let mut patch = Patch::new([]);
+        if let Some(capacity) = capacity {
+            patch.values.push(SettingValue::AreaCapacity(area, capacity));
+            patch.expected.extend(read.map(|it| SettingValue::AreaCapacity(area, it.capacity.saturating_sub(taken))));
+        }
+        if let Some(blocked) = blocked {
+            patch.values.push(SettingValue::AreaBlock(area, blocked));
+            patch.expected.extend(read.map(|it| SettingValue::AreaBlock(area, it.kept_back)));
+        }
+        Ok(self.sales.patch_settings(caller, id, key, patch).await?.map(drop))
     }
 }

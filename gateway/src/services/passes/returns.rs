@@ -1,4 +1,4 @@
-//! Returns by buyers, the organiser's return terms, and staff refunds of particular passes.
+//! Returns by buyers, and staff refunds of particular passes.
 
 use super::access::{PassAccess, refused};
 use super::service::PassService;
@@ -14,9 +14,8 @@ use std::ops::Deref;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    GetReturnQuote, GetReturnTerms, LineId, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal,
-    PricingRefusal, RefundPasses, Refusal, ReturnPasses, ReturnTerms, SEAT_WHEELCHAIR, SetReturnTerms, ShardCommand,
-    ShowtimeId, TicketAudience, Timestamp,
+    GetReturnQuote, LineId, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal, PricingRefusal,
+    RefundPasses, Refusal, ReturnPasses, SEAT_WHEELCHAIR, ShardCommand, TicketAudience,
 };
 
 const PASSES_MAX: usize = 1_000;
@@ -26,14 +25,6 @@ pub(crate) struct ReturnQuote {
     pub(crate) amount: Money,
     /// Whether staff would pay it, as after a bank transfer.
     pub(crate) is_manual: bool,
-}
-
-/// A change to the return terms. `None` keeps a value.
-#[derive(Clone, Copy)]
-pub(crate) struct ReturnTermsChange {
-    /// `Some(None)` forbids returns.
-    pub(crate) until: Option<Option<Timestamp>>,
-    pub(crate) only_with_waitlist: Option<bool>,
 }
 
 /// Parses the ids of an order's passes. Returns their lines in order and without repetitions.
@@ -131,41 +122,5 @@ impl PassService {
         let written = applied.into_write_result(None, extract_order)?;
         self.payments.expedite_refund(&written.value);
         Ok(written)
-    }
-
-    /// The return terms of a showtime of the caller's organisation.
-    pub(crate) async fn get_return_terms(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-    ) -> Result<Option<ReturnTerms>, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.read(GetReturnTerms(id)).await?)
-    }
-
-    /// Allows or forbids returns.
-    pub(crate) async fn change_return_terms(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        change: ReturnTermsChange,
-        key: &IdempotencyKey,
-    ) -> Result<WriteResult<Option<ReturnTerms>>, ServiceError> {
-        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let before = self.ctx.cluster.read(GetReturnTerms(id)).await?;
-        let until_before = before.map(|terms| terms.until);
-        let until = change.until.unwrap_or(until_before);
-        if until != until_before && until.is_some_and(|at| at <= self.ctx.clock.now() || at > showtime.starts_at()) {
-            return Err(out_of_bounds("until", "expected a future time, no later than the start of the showtime"));
-        }
-        if change.until.is_none() && until.is_none() && change.only_with_waitlist == Some(true) {
-            return Err(out_of_bounds("until", "returns need a deadline"));
-        }
-        let only_with_waitlist = change.only_with_waitlist.unwrap_or(before.is_some_and(|it| it.only_with_waitlist));
-        let terms = until.map(|until| ReturnTerms { until, only_with_waitlist });
-        let command = ShardCommand::SetReturnTerms(SetReturnTerms { showtime: id, terms });
-        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
-        showtime.invalidate_pricing();
-        applied.into_write_result(None, |_| Ok(terms))
     }
 }

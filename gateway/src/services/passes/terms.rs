@@ -2,14 +2,9 @@
 
 use super::service::PassService;
 use crate::cache::Status;
-use crate::common::audit_notes;
-use crate::common::error::{ServiceError, no_such_showtime};
-use crate::common::idempotency::IdempotencyKey;
-use crate::services::context::write_result::WriteResult;
+use crate::common::error::ServiceError;
 use crate::tokens::Caller;
-use vestibule_engine::{
-    GetShowtimeRecord, GetSuccession, Millis, PassRules, PassTerms, ShowtimeChange, ShowtimeId, TransferPolicy,
-};
+use vestibule_engine::{Millis, PassRules, ShowtimeId};
 use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
 
 /// The rate that is assumed for a mail server without a configured limit.
@@ -25,34 +20,10 @@ pub(crate) struct LateMailing {
 }
 
 impl PassService {
-    /// The terms of a showtime of the caller's organisation.
+    /// The terms of a showtime of the caller's organisation, with the time from which they show its codes.
     pub(crate) async fn get_pass_rules(&self, caller: Caller, id: ShowtimeId) -> Result<PassRules, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         Ok(showtime.status_now().await?.sale.pass_rules)
-    }
-
-    /// Sets the terms. They also apply to the tickets of any sale that this one has replaced, if they relax its terms.
-    pub(crate) async fn set_pass_terms(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        terms: PassTerms,
-        key: &IdempotencyKey,
-    ) -> Result<WriteResult<()>, ServiceError> {
-        let before = self.get_pass_rules(caller, id).await?.terms;
-        terms.validate()?;
-        let record = self.ctx.cluster.read(GetShowtimeRecord(id)).await?.ok_or_else(no_such_showtime)?;
-        // Without a relay, the shard of a showtime from an early release does not know its start.
-        let changes = vec![ShowtimeChange::Start(record.starts_at, record.version), ShowtimeChange::PassTerms(terms)];
-        let written = self.ctx.change_showtime(id, key.request_id(&*self.ctx.ids, caller.user), changes).await?;
-        audit_notes::change("pass-terms", describe(before), describe(terms));
-        for replaced in self.ctx.cluster.read(GetSuccession(id)).await?.replaced {
-            if terms.stricter_than(&self.get_pass_rules(caller, replaced).await?.terms).is_none() {
-                let request = key.step(&replaced.to_string()).request_id(&*self.ctx.ids, caller.user);
-                self.ctx.change_showtime(replaced, request, vec![ShowtimeChange::PassTerms(terms)]).await?;
-            }
-        }
-        Ok(written)
     }
 
     /// `doors` is how long before the start the doors open.
@@ -71,15 +42,4 @@ impl PassService {
         let hours_min = minutes.div_ceil(60);
         Ok((hours_min > hours.into()).then_some(LateMailing { emails, per_minute, hours_min }))
     }
-}
-
-/// The terms in the words of the API, for the audit log.
-fn describe(terms: PassTerms) -> String {
-    let transfers = match terms.transfers {
-        TransferPolicy::Always => "always".to_owned(),
-        TransferPolicy::FromHours(hours) => format!("{hours}h"),
-        _ => "never".to_owned(),
-    };
-    let codes = terms.code_hours.map_or("at once".to_owned(), |hours| format!("{hours}h"));
-    format!("transfers {transfers}, codes {codes}, names {}", if terms.checks_names { "on" } else { "off" })
 }

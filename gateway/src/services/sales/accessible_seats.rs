@@ -6,10 +6,8 @@
 use super::service::SalesService;
 use crate::cache::{Layout, Showtime, Status};
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
-use vestibule_cluster::ClusterCalls;
-use vestibule_engine::{GetAccessibleHours, KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
+use vestibule_engine::{GetAccessibleHours, SeatId};
 
 /// Buyers who need accessible seats plan ahead, so by default unsold ones go on general sale on the last day.
 const DEFAULT_OPENS_HOURS: u32 = 24;
@@ -33,35 +31,7 @@ pub(super) fn initial_opens_hours(layout: &Layout, given: Option<Option<u32>>) -
     given.unwrap_or(Some(DEFAULT_OPENS_HOURS)).filter(|_| !layout.accessible.is_empty())
 }
 
-/// Stores in the shard how long accessible seats stay reserved.
-async fn store_accessible_hours(
-    cluster: &ClusterCalls,
-    request: RequestId,
-    showtime: ShowtimeId,
-    hours: Option<u32>,
-) -> Result<(), ServiceError> {
-    let command = ShardCommand::KeepAccessible(KeepAccessible { showtime, hours });
-    cluster.shard(showtime.group(), request, command).await?.outcome()?;
-    Ok(())
-}
-
 impl SalesService {
-    /// Updates the setting if a value is given, and returns the current value.
-    pub(super) async fn update_accessible_hours(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        key: &IdempotencyKey,
-        given: Option<Option<u32>>,
-    ) -> Result<Option<u32>, ServiceError> {
-        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        if let Some(hours) = given {
-            let request = key.step("accessible").request_id(&*self.ctx.ids, organiser.user);
-            store_accessible_hours(&self.ctx.cluster, request, id, hours).await?;
-        }
-        self.accessible_hours(&showtime).await
-    }
-
     /// How many hours before the show accessible seats go on general sale. `None` if they are unrestricted or the venue
     /// has none.
     pub(crate) async fn accessible_hours(&self, showtime: &Showtime) -> Result<Option<u32>, ServiceError> {

@@ -3,11 +3,24 @@
 use crate::common::error::ServiceError;
 use crate::services::context::Context;
 use vestibule_engine::{
-    AmendSale, InGroup, Refusal, RemembersRequest, RequestId, SaleAmendment, ShardCommand, ShowtimeId,
+    InGroup, Refusal, RemembersRequest, RequestId, ShowtimeId, ShowtimeSettings, Timestamp, sale_digest,
 };
 
 /// The width of the digest in a version.
-pub(super) const DIGEST_BITS: u32 = u32::BITS;
+const DIGEST_BITS: u32 = u32::BITS;
+
+/// The version of a showtime with this start and these settings.
+pub(super) fn version_of(starts_at: Timestamp, settings: &ShowtimeSettings) -> u64 {
+    start_half(starts_at) | u64::from(digest_of(settings))
+}
+
+const fn start_half(starts_at: Timestamp) -> u64 {
+    (starts_at.0 / 1_000) << DIGEST_BITS
+}
+
+fn digest_of(settings: &ShowtimeSettings) -> u32 {
+    sale_digest(&settings.sale(), &settings.prices, settings.accessible_hours, settings.counts_addresses)
+}
 
 /// The version that a request requires, and the version that the showtime had when the request arrived.
 #[derive(Debug, Clone, Copy)]
@@ -17,6 +30,11 @@ pub(crate) struct Precondition {
 }
 
 impl Precondition {
+    /// For rescheduling a showtime only if it still has this start.
+    pub(crate) const fn of_start(starts_at: Timestamp) -> Self {
+        Self { expected: start_half(starts_at), current: start_half(starts_at) }
+    }
+
     pub(super) const fn is_met(self) -> bool {
         self.expected == self.current
     }
@@ -26,25 +44,29 @@ impl Precondition {
         (starts_at_secs & !(u64::MAX >> DIGEST_BITS)) | (self.expected >> DIGEST_BITS)
     }
 
-    /// Builds the conditional command. A retry is let through, because its first attempt has changed the version.
-    pub(super) async fn command(
+    /// Fails unless these settings are those of the required version. A retry is let through, because its first attempt
+    /// has changed the version.
+    pub(super) async fn check(
         self,
         ctx: &Context,
         showtime: ShowtimeId,
         request: RequestId,
-        change: SaleAmendment,
-    ) -> Result<ShardCommand, ServiceError> {
-        if !self.is_met() && !ctx.cluster.read(InGroup(showtime.group(), RemembersRequest(request))).await? {
+        settings: &ShowtimeSettings,
+    ) -> Result<(), ServiceError> {
+        let is_met = self.is_met() && self.expected as u32 == digest_of(settings);
+        if !is_met && !ctx.cluster.read(InGroup(showtime.group(), RemembersRequest(request))).await? {
             return Err(ServiceError::ShowtimeChanged);
         }
-        Ok(ShardCommand::AmendSale(AmendSale { showtime, expected_digest: Some(self.expected as u32), change }))
+        Ok(())
     }
 }
 
-/// Replaces the engine's refusal, whose numbers are only halves of a version.
+/// Replaces the engine's refusal, which knows only half of a version.
 pub(super) fn explain_mismatch(error: ServiceError) -> ServiceError {
     match error {
-        ServiceError::Refused { refusal: Refusal::VersionMismatch { .. }, .. } => ServiceError::ShowtimeChanged,
+        ServiceError::Refused { refusal: Refusal::VersionMismatch { .. } | Refusal::EditConflict, .. } => {
+            ServiceError::ShowtimeChanged
+        }
         other => other,
     }
 }

@@ -2,10 +2,13 @@
 
 use super::new_showtime::Provisioner;
 use super::transfer_deadlines::Deadlines;
+use super::versions::CachedSettings;
+use crate::common::ttl_cache::TtlCache;
 use crate::services::context::Context;
 use crate::services::pricing::PricingService;
 use crate::services::queue::QueueService;
 use std::sync::Arc;
+use vestibule_engine::ShowtimeId;
 
 /// Preparing, publishing and changing sales.
 pub(crate) struct SalesService {
@@ -14,6 +17,7 @@ pub(crate) struct SalesService {
     pub(super) pricing: Arc<PricingService>,
     pub(super) provisioner: Provisioner,
     pub(super) deadlines: Deadlines,
+    pub(super) public_settings: TtlCache<ShowtimeId, CachedSettings>,
 }
 
 impl SalesService {
@@ -26,8 +30,9 @@ impl SalesService {
             ctx: Arc::clone(ctx),
             queue: Arc::clone(queue),
             pricing: Arc::clone(pricing),
-            provisioner: Provisioner { ctx: Arc::clone(ctx), pricing: Arc::clone(pricing), queue: Arc::clone(queue) },
+            provisioner: Provisioner { ctx: Arc::clone(ctx), queue: Arc::clone(queue) },
             deadlines: Deadlines { ctx: Arc::clone(ctx) },
+            public_settings: TtlCache::new(256),
         })
     }
 }

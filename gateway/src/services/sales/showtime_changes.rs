@@ -1,9 +1,8 @@
 //! Changes to a showtime that is on sale: price changes and cancellation.
 
-use super::precondition::{Precondition, explain_mismatch};
+use super::precondition::Precondition;
 use super::service::SalesService;
 use crate::cache::{CachedEvent, Showtime};
-use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
@@ -14,8 +13,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    GetRepayment, JobOption, Money, RefundProgress, SaleAmendment, SetPrices, ShardCommand, ShowtimeChange, ShowtimeId,
-    UserId,
+    CategoryId, GetRepayment, JobOption, Money, Patch, RefundProgress, SettingValue, ShowtimeChange, ShowtimeId,
 };
 
 const REASON_LEN_MAX: usize = 200;
@@ -111,40 +109,14 @@ impl SalesService {
         mut given: BTreeMap<String, Money>,
         precondition: Option<Precondition>,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let prices: Vec<_> =
-            showtime.layout.map.categories.iter().map(|category| given.remove(&category.name)).collect();
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let categories = showtime.layout.map.categories.iter().zip(0..);
+        let patch = Patch::new(
+            categories.filter_map(|(it, index)| Some(SettingValue::Price(CategoryId(index), given.remove(&it.name)?))),
+        );
         if let Some(category) = given.into_keys().next() {
             return Err(ServiceError::UnknownCategory { category });
         }
-        showtime.read_terms(Consistency::Linearizable).await?;
-        for ((band, before), after) in
-            showtime.layout.map.categories.iter().zip(showtime.terms().prices.iter()).zip(&prices)
-        {
-            audit_notes::price(&band.name, *before, after.unwrap_or(*before));
-        }
-        let command = match precondition {
-            None => ShardCommand::SetPrices(SetPrices { showtime: id, prices }),
-            Some(precondition) => {
-                let request = key.request_id(&*self.ctx.ids, organiser.user);
-                precondition.command(&self.ctx, id, request, SaleAmendment::Prices(prices)).await?
-            }
-        };
-        self.update_showtime_terms(&showtime, organiser.user, key, command).await.map_err(explain_mismatch)
-    }
-
-    pub(super) async fn update_showtime_terms(
-        &self,
-        showtime: &Showtime,
-        by: UserId,
-        key: &IdempotencyKey,
-        command: ShardCommand,
-    ) -> Result<WriteResult<()>, ServiceError> {
-        let applied = self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, by), command).await?;
-        let written = applied.into_write_result(None, |_| Ok(()))?;
-        showtime.record_change(written.index);
-        self.ctx.summaries.evict(showtime.id());
-        showtime.read_terms(Consistency::AppliedMin(written.index)).await?;
-        Ok(written)
+        Ok(self.patch_settings_with(caller, id, key, precondition, &|_| Ok(patch.clone())).await?.map(drop))
     }
 }
