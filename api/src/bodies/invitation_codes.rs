@@ -84,18 +84,18 @@ pub struct SharedCodeBody {
     pub orders: u32,
 }
 
-/// The shared code and its limit.
+/// The shared code and its limit. Omitted fields are unchanged.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SharedCodeInput {
-    /// At least four letters or digits. `null` removes the code, and its buyers can no longer order.
-    #[serde(deserialize_with = "Option::deserialize")]
-    #[schema(required, max_length = 40)]
-    pub code: Option<String>,
-    /// Without this, there is no limit.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 1)]
-    pub max_orders: Option<u32>,
+    /// At least four letters or digits. `null` removes the code and its limit, and its buyers can no longer order.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub code: Option<Option<String>>,
+    /// `null` removes the limit.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<u32>, minimum = 1)]
+    pub max_orders: Option<Option<u32>>,
 }
 
 redacted_debug!(

@@ -18,7 +18,9 @@ use vestibule_api::bodies::invitation_codes::{
     SharedCodeInput, WithdrawCodesInput,
 };
 use vestibule_api::bodies::teams::{AdmitsName, CodesInput, EntryBody, EntryInput, PassInput};
-use vestibule_engine::{Fingerprint, Gate, SaleAudience, ShowtimeId};
+use vestibule_engine::{
+    Fingerprint, Gate, Patch, SaleAudience, SettingValue, SettingsView, SharedCodeView, ShowtimeId,
+};
 
 pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> ApiResult<EntryBody> {
     app.ctx.cache.showtime_or_round(id).await?;
@@ -31,23 +33,32 @@ pub(super) async fn change(
     caller: Caller,
     Body(input): Body<EntryInput>,
 ) -> ApiResult<EntryBody> {
-    let gate = parse_gate(input, app.queue.get_gate(id, true).await?.gate)?;
-    json(StatusCode::OK, &EntryBody::from(app.queue.set_gate(caller, id, gate).await?.gate))
+    app.queue.get_own_gated(caller, id).await?;
+    let admits = parse_admits(input.admits, input.provider)?;
+    let values = [admits.map(SettingValue::Admits), input.proof_of_work.map(SettingValue::NeedsWork)];
+    let patch = Patch::new(values.into_iter().flatten());
+    let written = app.sales.patch_settings(caller, id, &IdempotencyKey::new(None), patch).await?;
+    json(StatusCode::OK, &EntryBody::from(written.value.settings.gate()))
 }
 
-pub(super) fn parse_gate(input: EntryInput, before: Gate) -> Result<Gate, Problem> {
-    let admits = match (input.admits, input.provider) {
-        (Some(AdmitsName::Provider), Some(name)) => SaleAudience::Provider(name),
+/// The entry rules of a new phase or round.
+pub(super) fn parse_gate(input: EntryInput, default: Gate) -> Result<Gate, Problem> {
+    let admits = parse_admits(input.admits, input.provider)?.unwrap_or(default.admits);
+    Ok(Gate { admits, needs_work: input.proof_of_work.unwrap_or(default.needs_work) })
+}
+
+fn parse_admits(admits: Option<AdmitsName>, provider: Option<String>) -> Result<Option<SaleAudience>, Problem> {
+    Ok(match (admits, provider) {
+        (Some(AdmitsName::Provider), Some(name)) => Some(SaleAudience::Provider(name)),
         (Some(AdmitsName::Provider), None) | (_, Some(_)) => {
             return Err(out_of_bounds("provider", "required when admits is provider, and not allowed otherwise").into());
         }
-        (Some(AdmitsName::Anybody), _) => SaleAudience::Anybody,
-        (Some(AdmitsName::Confirmed), _) => SaleAudience::Confirmed,
-        (Some(AdmitsName::Invited), _) => SaleAudience::Invited,
-        (Some(AdmitsName::Shop), _) => SaleAudience::Shop,
-        (None, _) => before.admits,
-    };
-    Ok(Gate { admits, needs_work: input.proof_of_work.unwrap_or(before.needs_work) })
+        (Some(AdmitsName::Anybody), _) => Some(SaleAudience::Anybody),
+        (Some(AdmitsName::Confirmed), _) => Some(SaleAudience::Confirmed),
+        (Some(AdmitsName::Invited), _) => Some(SaleAudience::Invited),
+        (Some(AdmitsName::Shop), _) => Some(SaleAudience::Shop),
+        (None, _) => None,
+    })
 }
 
 pub(super) async fn request_entry(
@@ -166,7 +177,8 @@ pub(super) async fn show_shared_code(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> ApiResult<SharedCodeBody> {
-    json(StatusCode::OK, &SharedCodeBody::from(app.access_codes.get_shared_code(caller, id).await?))
+    app.queue.get_own_gated(caller, id).await?;
+    json(StatusCode::OK, &shared_code_body(&*app.sales.get_settings(caller, id).await?))
 }
 
 pub(super) async fn set_shared_code(
@@ -175,8 +187,25 @@ pub(super) async fn set_shared_code(
     caller: Caller,
     Body(input): Body<SharedCodeInput>,
 ) -> ApiResult<SharedCodeBody> {
-    let view = app.access_codes.set_shared_code(caller, id, input.code.as_deref(), input.max_orders).await?;
-    json(StatusCode::OK, &SharedCodeBody::from(view))
+    app.queue.get_own_gated(caller, id).await?;
+    let mut values = Vec::from_iter(input.max_orders.map(SettingValue::SharedCodeOrdersMax));
+    match input.code {
+        Some(Some(text)) => {
+            let code = app.access_codes.parse_shared_code(caller, id, &text).await?;
+            values.push(SettingValue::SharedCode(Some(code)));
+        }
+        Some(None) if input.max_orders.flatten().is_some() => {
+            return Err(out_of_bounds("code", "a limit needs a code").into());
+        }
+        Some(None) => values.push(SettingValue::SharedCode(None)),
+        None => {}
+    }
+    let written = app.sales.patch_settings(caller, id, &IdempotencyKey::new(None), Patch::new(values)).await?;
+    json(StatusCode::OK, &shared_code_body(&written.value))
+}
+
+fn shared_code_body(view: &SettingsView) -> SharedCodeBody {
+    SharedCodeView { code: view.settings.shared_code(), orders: view.shared_code_orders }.into()
 }
 
 fn id_text(code: Fingerprint) -> String {

@@ -17,8 +17,8 @@ use vestibule_api::bodies::pricing::{
 };
 use vestibule_api::time::Time;
 use vestibule_engine::{
-    Money, PromoCode, PromoEffect, PromoLimits, ShowtimeId, ShowtimeOptions, TicketAudience, TicketType, TicketTypeId,
-    normalise_promo_code,
+    Money, PromoCode, PromoEffect, PromoLimits, SettingsView, ShowtimeId, ShowtimeOptions, TicketAudience, TicketType,
+    TicketTypeId, normalise_promo_code,
 };
 
 /// Lists the ticket types of a showtime or a draft.
@@ -38,7 +38,7 @@ pub(super) async fn list_types(
         let items = public.map(|(body, _)| body).collect();
         return json(StatusCode::OK, &TicketTypeList { version: options.version, items });
     }
-    let list = match app.pricing.get_ticket_types(caller, id).await {
+    let list = match app.ctx.get_own_showtime(caller, id).await {
         Err(error) if error.is_not_found() => {
             let draft = app.sales.get_own_draft(caller, id).await?;
             let mut items = Vec::new();
@@ -60,12 +60,9 @@ pub(super) async fn list_types(
             TicketTypeList { version: draft.version, items }
         }
         found => {
-            let (showtime, options) = found?;
-            let mut items = type_bodies(&app, &showtime, &options.types, &showtime.options_now().await?);
-            for (body, settings) in items.iter_mut().zip(app.pricing.type_settings(id).await?) {
-                body.tier = settings.is_tier;
-            }
-            TicketTypeList { version: options.version, items }
+            let (_, showtime) = found?;
+            let view = app.sales.get_settings(caller, id).await?;
+            TicketTypeList { version: view.types_version, items: own_type_bodies(&app, &showtime, &view) }
         }
     };
     json(StatusCode::OK, &list)
@@ -102,7 +99,7 @@ pub(super) async fn list_codes(
 ) -> ApiResult<PromoCodeList> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let mut list = PromoCodeList::new(&app.pricing.list_promo_codes(caller, id).await?, showtime.info.currency);
-    let mut limits = app.pricing.list_promo_limits(caller, id).await?;
+    let mut limits = app.sales.get_settings(caller, id).await?.promo_limits;
     for item in &mut list.items {
         let own = limits.remove(&item.code).unwrap_or_default();
         add_limits(item, own);
@@ -147,6 +144,22 @@ pub(super) async fn save_code(
 fn add_limits(body: &mut PromoCodeBody, limits: PromoLimits) {
     body.max_tickets = limits.tickets_max;
     body.excluded_ticket_types = limits.excluded_types.into_iter().map(|it| it.0).collect();
+}
+
+/// All types, with the settings that only staff see.
+fn own_type_bodies(app: &AppState, showtime: &Showtime, view: &SettingsView) -> Vec<TicketTypeBody> {
+    let all = &view.settings.types;
+    let types: Vec<_> = all.iter().map(|it| it.ticket_type.clone()).collect();
+    let options = ShowtimeOptions {
+        type_limits: (1..=u8::MAX).map(TicketTypeId).zip(all.iter().map(|it| it.limits)).collect(),
+        quota_used: view.quota_used.clone(),
+        ..ShowtimeOptions::default()
+    };
+    let mut bodies = type_bodies(app, showtime, &types, &options);
+    for (body, settings) in bodies.iter_mut().zip(all) {
+        body.tier = settings.is_tier;
+    }
+    bodies
 }
 
 fn type_bodies(

@@ -5,6 +5,7 @@ use super::pagination::Page;
 use super::showtimes::with_timetable_warnings;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::{ApiResult, accepted, json, no_content};
@@ -25,7 +26,7 @@ use vestibule_api::bodies::runs::{
 };
 use vestibule_api::convert::money::amounts;
 use vestibule_api::convert::time::time_text;
-use vestibule_engine::{CategoryId, EntryWindow, Gate, Profile, SalePhase, ShowtimeId, VenueId};
+use vestibule_engine::{CategoryId, EntryWindow, Gate, Patch, Profile, SalePhase, SettingValue, ShowtimeId, VenueId};
 use vestibule_web::{Language, Words};
 
 fn describe(facts: &Facts, layout: &Layout) -> String {
@@ -167,7 +168,9 @@ pub(super) async fn set_phases(
         }
         phases.push(phase);
     }
-    app.runs.set_phases(caller, id, &input.current_name, phases).await?;
+    phases.sort_by_key(|it| it.starts_at);
+    let patch = Patch::new([SettingValue::PhaseName(input.current_name), SettingValue::Phases(phases)]);
+    app.sales.patch_settings(caller, id, &IdempotencyKey::new(None), patch).await?;
     let response = show_phases(State(Arc::clone(&app)), Id(id)).await?;
     Ok(with_timetable_warnings(&app, id, response).await)
 }
@@ -202,7 +205,9 @@ pub(super) async fn set_windows(
         };
         windows.push(window);
     }
-    app.runs.set_entry_windows(caller, id, windows).await?;
+    windows.sort_by_key(|it| it.from);
+    let patch = Patch::new([SettingValue::Windows(windows)]);
+    app.sales.patch_settings(caller, id, &IdempotencyKey::new(None), patch).await?;
     list_windows(State(app), Id(id)).await
 }
 

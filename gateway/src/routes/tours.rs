@@ -8,7 +8,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
 use crate::http::responses::{ApiResult, json, public_json, replayed, with_age};
-use crate::services::{AppState, BALLOT_TURN_DEFAULT, ExpectedDemand, RoundPlan, SaleChange, TourPlan};
+use crate::services::{AppState, BALLOT_TURN_DEFAULT, ExpectedDemand, RoundPlan, SaleChange, TourPlan, default_sale};
 use crate::tokens::Caller;
 use axum::extract::State;
 use http::StatusCode;
@@ -19,7 +19,7 @@ use vestibule_api::bodies::tours::{
     BallotBody, BallotInput, TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput,
     TourRoundNameInput,
 };
-use vestibule_engine::{EventId, Gate, Method, Millis, Sale, ShowtimeId, TourId, TourLimit};
+use vestibule_engine::{EventId, Gate, Method, Millis, Patch, RoundValue, Sale, ShowtimeId, TourId, TourLimit};
 
 fn as_missing_tour(error: ServiceError) -> Problem {
     if error.is_not_found() { Problem::new(Code::NotFound, "there is no such tour") } else { error.into() }
@@ -49,7 +49,7 @@ fn parse_round(input: TourRoundInput) -> Result<RoundPlan, Problem> {
     let mut round = match input.ballot {
         Some(ballot) => RoundPlan::ballot(input.name, change, parse_turn(&ballot).unwrap_or(BALLOT_TURN_DEFAULT))?,
         None => {
-            let defaults = Sale { method: Method::Draw, ..Sale::default() };
+            let defaults = Sale { method: Method::Draw, ..default_sale() };
             let sale = change.round_patch(&defaults)?.apply(&defaults);
             RoundPlan { name: input.name, sale, gate: Gate::default(), ballot_turn: None }
         }
@@ -102,10 +102,13 @@ pub(super) async fn change(
     key: IdempotencyKey,
     Body(input): Body<TourLimitInput>,
 ) -> ApiResult<TourBody> {
-    let mut limit = own_tour(&app, caller, tour).await?.tour().map(|it| it.limit).unwrap_or_default();
-    limit.seats_max = input.max_seats_per_buyer.unwrap_or(limit.seats_max);
-    limit.counts_addresses = input.limit_by_address.unwrap_or(limit.counts_addresses);
-    let written = app.tours.set_limit(caller, tour, &key, limit).await?;
+    own_tour(&app, caller, tour).await?;
+    let values = [
+        input.max_seats_per_buyer.map(RoundValue::TourSeatsMax),
+        input.limit_by_address.map(RoundValue::TourCountsAddresses),
+    ];
+    let patch = Patch::new(values.into_iter().flatten());
+    let written = app.tours.patch_round(caller, tour, &key, tour.first_round(), &patch).await?;
     Ok(replayed(json(StatusCode::OK, &tour_body(&own_tour(&app, caller, tour).await?)?)?, written.replayed))
 }
 
@@ -140,7 +143,7 @@ pub(super) async fn rename_round(
     Body(input): Body<TourRoundNameInput>,
 ) -> ApiResult<TourRoundBody> {
     own_tour(&app, caller, tour).await?;
-    let written = app.tours.rename_round(caller, tour, &key, round, &input.name).await?;
+    let written = app.tours.patch_round(caller, tour, &key, round, &Patch::new([RoundValue::Name(input.name)])).await?;
     Ok(replayed(json(StatusCode::OK, &round_body(&app, caller, tour, round).await?)?, written.replayed))
 }
 
@@ -162,9 +165,9 @@ pub(super) async fn change_ballot(
     key: IdempotencyKey,
     Body(input): Body<BallotInput>,
 ) -> ApiResult<BallotBody> {
-    let before = app.tours.get_ballot(caller, tour, round).await?.ballot().ok_or_else(no_such_showtime)?;
-    let turn = parse_turn(&input).unwrap_or(before.turn);
-    let written = app.tours.set_ballot_turn(caller, tour, &key, round, turn).await?;
+    app.tours.get_ballot(caller, tour, round).await?;
+    let patch = Patch::new(parse_turn(&input).map(|turn| RoundValue::BallotTurn(Some(turn))));
+    let written = app.tours.patch_round(caller, tour, &key, round, &patch).await?;
     Ok(replayed(show_ballot(State(app), Id(tour), Id(round), caller).await?, written.replayed))
 }
 

@@ -27,6 +27,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
             needs_code: number > 0,
             found,
             shared_orders: number as u32,
+            other_dates: number as u64,
         };
         copy_sample(samples, &gate, &format!("codes-{number}")).page = Box::new(view);
     }

@@ -22,7 +22,6 @@ fn full_page() -> PricingPage {
             PriceBand { name: "Circle".to_owned(), price: euros(48) },
         ],
         currency: "EUR".to_owned(),
-        version: 4,
         types: vec![
             TicketTypeRow {
                 condition: "Student ID".to_owned(),
@@ -64,7 +63,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("promo-code", full_page(), &[]),
         ("promo-ended", full_page(), &[]),
         ("new-type", editor("type", ""), &type_errors),
-        ("edit-type", PricingPage { has_conflict: true, ..editor("type", "1") }, &[]),
+        ("edit-type", editor("type", "1"), &[]),
         ("new-code", editor("code", ""), &code_errors),
         ("edit-code", editor("code", "FRIENDS10"), &[("promo-value", "promo-unlock")]),
     ];

@@ -13,6 +13,8 @@ pub struct AccessCodesPage {
     /// The code that was looked up.
     pub found: Option<CodeUse>,
     pub shared_orders: u32,
+    /// The number of the event's other upcoming performances that can get the shared code.
+    pub other_dates: u64,
 }
 
 impl PageView for AccessCodesPage {

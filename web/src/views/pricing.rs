@@ -9,8 +9,6 @@ pub struct PricingPage {
     pub bands: Vec<PriceBand>,
     /// The ISO 4217 currency code.
     pub currency: String,
-    /// The version of `types`.
-    pub version: u64,
     /// The types, in the order of their numbers.
     pub types: Vec<TicketTypeRow>,
     /// The codes, in alphabetical order.
@@ -21,8 +19,6 @@ pub struct PricingPage {
     pub edited: String,
     /// The number of the event's other upcoming performances.
     pub other_dates: u64,
-    /// Whether somebody else changed the types after the form was loaded.
-    pub has_conflict: bool,
     pub show: Show,
     pub forms: Forms,
     /// The ticket types that cost more than the full price.

@@ -1,19 +1,25 @@
 //! The page where staff look up, release or revoke an access code, and set the shared code.
 
-use super::shared::{PageResult, form_with_confirmation, form_with_error};
+use super::shared::{PageResult, form_with_confirmation, form_with_values};
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::order_number;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::organiser::run_page::next_path;
 use crate::pages::shared::about::show_with_changes;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_api::convert::invitation_codes::code_state;
-use vestibule_engine::{AccessCodeView, SaleAudience, ShowtimeId};
+use vestibule_engine::{AccessCodeView, Patch, SaleAudience, SettingValue, ShowtimeId, ShowtimeSettings};
 use vestibule_web::views::{AccessCodesPage, CodeUse, Forms, OrderLink};
 
 fn code_use(view: &AccessCodeView) -> CodeUse {
@@ -87,21 +93,57 @@ fn report(
 }
 
 /// `POST /organiser/showtimes/{id}/access-codes/shared`
-pub(crate) async fn save_shared(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, form: Form) -> PageResult {
+pub(crate) async fn save_shared(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit, form: Form) -> PageResult {
     let app = visit.app.clone();
-    let code = Some(form.text("sharedCode")).filter(|code| !code.is_empty());
-    let orders_max = form.parsed::<u32>("maxOrders").filter(|max| *max > 0);
-    let error = if orders_max.is_none() && !form.text("maxOrders").is_empty() {
-        ("maxOrders", "shared-orders")
-    } else {
-        // Emptying only the code removes it.
-        match with_retry(|| app.access_codes.set_shared_code(caller, id, code, code.and(orders_max))).await {
-            Ok(_) => return visit.redirect_to(&format!("{}?done=saved", path_of(id))),
-            Err(problem) if problem.code() == Code::OutOfBounds => ("sharedCode", "shared-code"),
+    with_retry(|| app.queue.get_own_gated(caller, id)).await?;
+    let view = with_retry(|| app.sales.get_settings(caller, id)).await?;
+    let merged = visit.merge(&form, &shared_code_fields(&view.settings));
+    let mut reader = FormReader::new(&merged);
+    let orders_max = reader.edited("maxOrders", "shared-orders", |text| text.parse().ok().filter(|max| *max > 0));
+    if !visit.has_conflicts() && !reader.has_errors() {
+        let code = reader.edited_text("sharedCode");
+        let saved = with_retry(|| patch_shared_code(&app, caller, id, &view.settings, code.as_deref(), orders_max));
+        let Err(problem) = saved.await else {
+            return visit.redirect_to(&next_path(id, &form, "access-codes?done=saved", &["shared-code".to_owned()]));
+        };
+        match visit.note_conflict(problem) {
+            Ok(()) => {}
+            Err(problem) if problem.code() == Code::OutOfBounds => reader.reject("sharedCode", "shared-code"),
             Err(problem) => return Err(problem),
         }
-    };
-    render(id, caller, visit, form_with_error(&form, &["sharedCode", "maxOrders"], error), None).await
+    }
+    let mut forms = form_with_values(&["sharedCode", "maxOrders", "all"].map(|name| (name, merged.text(name))));
+    forms.wrong = reader.into_errors();
+    render(id, caller, visit, forms, None).await
+}
+
+/// Saves the edited fields. An emptied code is removed with its limit.
+async fn patch_shared_code(
+    app: &AppState,
+    caller: Caller,
+    id: ShowtimeId,
+    read: &ShowtimeSettings,
+    code: Option<&str>,
+    orders_max: Option<Option<u32>>,
+) -> Result<(), ServiceError> {
+    let mut values = Vec::from_iter(orders_max.map(SettingValue::SharedCodeOrdersMax));
+    match code {
+        Some("") => values = vec![SettingValue::SharedCode(None)],
+        Some(text) => {
+            values.push(SettingValue::SharedCode(Some(app.access_codes.parse_shared_code(caller, id, text).await?)));
+        }
+        None => {}
+    }
+    let patch = Patch::new(values).unless_changed_since(read);
+    app.sales.patch_settings(caller, id, &IdempotencyKey::new(None), patch).await.map(drop)
+}
+
+fn shared_code_fields(settings: &ShowtimeSettings) -> [Field; 2] {
+    let orders_max = settings.shared_code_orders_max.map(|max| max.to_string());
+    [
+        Field::text("sharedCode", settings.shared_code.as_ref().map_or("", |it| &it.text)),
+        Field::text("maxOrders", &orders_max.unwrap_or_default()),
+    ]
 }
 
 async fn render(
@@ -113,23 +155,26 @@ async fn render(
 ) -> PageResult {
     let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
-    let gate = with_retry(|| app.queue.get_gate(id, true)).await?.gate;
-    let shared = with_retry(|| app.access_codes.get_shared_code(caller, id)).await?;
-    if let Some(code) = shared.code {
-        forms.values.entry("sharedCode".to_owned()).or_insert(code.text);
-        let limit = code.orders_max.map(|max| max.to_string());
-        forms.values.entry("maxOrders".to_owned()).or_insert(limit.unwrap_or_default());
+    let view = with_retry(|| app.sales.get_settings(caller, id)).await?;
+    let fields = shared_code_fields(&view.settings);
+    visit.mark_seen(&fields);
+    for (name, saved) in fields.iter().flat_map(Field::inputs) {
+        forms.values.entry(name.clone()).or_insert_with(|| saved.clone());
     }
+    // A tour's dates have no codes of their own.
+    let other_dates = event.other_dates(id, app.ctx.clock.now()).filter(|it| it.showtime.tour().is_none());
+    let other_dates = if id.tour().is_some() { 0 } else { other_dates.count() as u64 };
     visit.path = path_of(id);
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let view = AccessCodesPage {
+    let page = AccessCodesPage {
         show: show_with_changes(&showtime, Some(&event)),
         path: path_of(id),
         forms,
-        needs_code: gate.admits == SaleAudience::Invited,
+        needs_code: view.settings.admits == SaleAudience::Invited,
         found,
-        shared_orders: shared.orders,
+        shared_orders: view.shared_code_orders,
+        other_dates,
     };
     let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };
-    visit.render(status, view, settings).await
+    visit.render(status, page, settings).await
 }

@@ -6,12 +6,17 @@ use super::shared::{
     PageResult, form_with_confirmation, form_with_error, form_with_values, providers, to_field_error, unknown_action,
     with_next_param,
 };
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{AccessCodesThrottled, Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::buyer::queue_forms;
 use crate::pages::shared::about::show_with_changes;
-use crate::pages::shared::entry_requirements::{entry_path_of, parse_admits, requirements_view};
+use crate::pages::shared::edits::Field;
+use crate::pages::shared::entry_requirements::{
+    describe_admits, entry_path_of, format_admits, parse_admits, requirements_view,
+};
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::sale_terms;
 use crate::pages::shared::showtime_context::{load_event, path_of};
@@ -26,7 +31,9 @@ use axum::extract::Request;
 use bytes::Bytes;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_engine::{Gate, OrganisationId, QueueState, SaleAudience, ShowtimeId};
+use vestibule_engine::{
+    Gate, OrganisationId, Patch, QueueState, SaleAudience, SettingValue, ShowtimeId, ShowtimeSettings,
+};
 use vestibule_web::views::{Forms, Topic};
 
 /// The access codes that the last form has added.
@@ -58,6 +65,9 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
     let app = visit.app.clone();
     with_retry(|| app.queue.get_own_gated(caller, id)).await?;
     let (form, file) = Form::with_file(request, &app).await?;
+    if form.text("do") == "gate" {
+        return save_gate(id, caller, visit, &form).await;
+    }
     let own: Vec<&str> = form.text("confirmed-codes").lines().collect();
     let mut others = Vec::new();
     if form.has("all") {
@@ -67,13 +77,6 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
         others.extend(dates.filter(|date| date.tour().is_none()));
     }
     let made = match form.text("do") {
-        "gate" => {
-            let gate = Gate {
-                admits: parse_admits(form.text("admits")).ok_or_else(unknown_action)?,
-                needs_work: form.has("work"),
-            };
-            with_retry(|| app.queue.set_gate(caller, id, gate.clone())).await.map(|_| Vec::new())
-        }
         "make" => {
             let count = form.parsed("count").filter(|count| *count > 0).unwrap_or(usize::MAX);
             with_retry(|| {
@@ -111,6 +114,37 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
     }
 }
 
+fn gate_fields(visit: &Visit, settings: &ShowtimeSettings) -> [Field; 2] {
+    let admits = Field::text("admits", &format_admits(&settings.admits)).labelled("eligibility-who");
+    [
+        admits.shown_as(describe_admits(visit, &settings.gate())),
+        Field::checkbox("work", settings.needs_work).labelled("eligibility-work"),
+    ]
+}
+
+async fn save_gate(id: ShowtimeId, caller: Caller, mut visit: Visit, form: &Form) -> PageResult {
+    let app = visit.app.clone();
+    let view = with_retry(|| app.sales.get_settings(caller, id)).await?;
+    let fields = gate_fields(&visit, &view.settings);
+    let merged = visit.merge(form, &fields);
+    let mut forms = form_with_values(&["admits", "work"].map(|name| (name, merged.text(name))));
+    if !visit.has_conflicts() {
+        let reader = FormReader::new(&merged);
+        let admits = reader.edited_text("admits").map(|text| parse_admits(&text).ok_or_else(unknown_action));
+        let admits = admits.transpose()?.map(SettingValue::Admits);
+        let needs_work = reader.edited_checkbox("work").map(SettingValue::NeedsWork);
+        let patch = Patch::new(admits.into_iter().chain(needs_work)).unless_changed_since(&view.settings);
+        let key = IdempotencyKey::new(None);
+        let Err(problem) = with_retry(|| app.sales.patch_settings(caller, id, &key, patch.clone())).await else {
+            return visit.redirect_to(&format!("/organiser{}?done=saved", entry_path_of(id)));
+        };
+        if let Err(problem) = visit.note_conflict(problem) {
+            forms = form_with_error(form, &[], to_field_error(problem)?);
+        }
+    }
+    render_gate(id, caller, visit, forms, NewCodeReport::default()).await
+}
+
 /// Reads the pasted or uploaded codes, and asks whether to import them.
 async fn preview_codes(id: ShowtimeId, caller: Caller, visit: Visit, form: &Form, file: Bytes) -> PageResult {
     let pasted = form.untrimmed("codes");
@@ -146,14 +180,13 @@ async fn render_gate(
 ) -> PageResult {
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
-    let view = with_retry(|| app.queue.get_gate(id, true)).await?;
-    let admits = match &view.gate.admits {
-        SaleAudience::Provider(name) => format!("provider:{name}"),
-        _ => requirements_view(&app, &view.gate).admits.to_owned(),
-    };
-    forms
-        .values
-        .extend(form_with_values(&[("admits", &admits), ("work", if view.gate.needs_work { "1" } else { "" })]).values);
+    let view = with_retry(|| app.sales.get_settings(caller, id)).await?;
+    let fields = gate_fields(&visit, &view.settings);
+    visit.mark_seen(&fields);
+    for (name, saved) in fields.iter().flat_map(Field::inputs) {
+        forms.values.entry(name.clone()).or_insert_with(|| saved.clone());
+    }
+    let used = with_retry(|| app.queue.get_gate(id, true)).await?.codes_used;
     visit.path = format!("/organiser{}", entry_path_of(id));
     let show = show_with_changes(&showtime, Some(&cached_event));
     let providers = providers(&app);
@@ -162,8 +195,8 @@ async fn render_gate(
             Topic::Gate {
                 show,
                 providers,
-                codes: view.codes,
-                used: view.codes_used,
+                codes: view.access_codes,
+                used,
                 made,
                 imported_count,
                 site_url: app.ctx.site().url(""),

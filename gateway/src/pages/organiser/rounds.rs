@@ -1,11 +1,14 @@
 //! The page of a tour's limit and rounds. The fields of a round end with its id, and those of a new one with `new` or,
 //! for a ballot, with `ballot`.
 
+use super::form_state::{RejectedForm, form_state};
 use super::pricing_forms::{positive, text_of};
-use super::run_page::form_values;
+use crate::common::error::no_such_showtime;
+use crate::common::idempotency::IdempotencyKey;
 use crate::drand::default_round;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::entry_requirements::{parse_admits, requirements_view};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
@@ -19,10 +22,10 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{
-    BALLOT_TURN_MAX, Gate, Method, Millis, PHASE_NAME_LEN_MAX, Sale, SalePatch, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp,
-    TourId, TourLimit,
+    BALLOT_TURN_MAX, Gate, Method, Millis, PHASE_NAME_LEN_MAX, Patch, QueueState, RoundSettings, RoundValue, Sale,
+    SalePatch, SettingsView, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourId,
 };
-use vestibule_web::views::{RoundRow, RoundsPage};
+use vestibule_web::views::{Forms, RoundRow, RoundsPage};
 
 const HOUR: Millis = Millis::from_secs(3_600);
 
@@ -30,6 +33,23 @@ const HOUR: Millis = Millis::from_secs(3_600);
 enum Rejection {
     Fields(FieldErrors),
     Refused(Problem),
+    /// The visit has the fields that somebody else has changed.
+    Conflict,
+}
+
+/// One of the page's forms.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Part {
+    Limit,
+    Round(ShowtimeId),
+    NewRound,
+}
+
+/// A form that was not saved.
+struct Unsaved<'a> {
+    part: Part,
+    form: &'a Form,
+    rejection: Rejection,
 }
 
 fn path_of(tour: TourId) -> String {
@@ -50,18 +70,11 @@ pub(crate) async fn show_page(
 pub(crate) async fn save_limit(
     Id(tour): Id<TourId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let mut reader = FormReader::new(&form);
-    let max = reader.optional("tour-limit", "number", |text| positive(text).filter(|max| *max <= 10_000));
-    let saved = match reader.finish(TourLimit { seats_max: max, counts_addresses: form.has("addresses") }) {
-        Ok(limit) => {
-            with_retry(|| visit.app.tours.set_limit(caller, tour, &form.key, limit)).await.map_err(Rejection::Refused)
-        }
-        Err(errors) => Err(Rejection::Fields(errors)),
-    };
-    respond(tour, caller, visit, &form, saved.map(drop)).await
+    let saved = try_save_limit(&mut visit, caller, tour, &form).await;
+    respond(tour, caller, visit, Part::Limit, &form, saved).await
 }
 
 /// `POST /organiser/tours/{tour}/rounds`
@@ -76,7 +89,7 @@ pub(crate) async fn add_round(
     } else {
         try_add_round(&visit.app, caller, tour, &form).await
     };
-    respond(tour, caller, visit, &form, saved).await
+    respond(tour, caller, visit, Part::NewRound, &form, saved).await
 }
 
 /// `POST /organiser/tours/{tour}/rounds/{showtime}`
@@ -84,23 +97,91 @@ pub(crate) async fn save_round(
     Id(tour): Id<TourId>,
     Id(round): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let saved = try_save_round(&visit.app, caller, tour, round, &form).await;
-    respond(tour, caller, visit, &form, saved).await
+    let saved = try_save_round(&mut visit, caller, tour, round, &form).await;
+    respond(tour, caller, visit, Part::Round(round), &form, saved).await
+}
+
+/// The settings of a round, and those that only rounds have.
+async fn read_round(
+    app: &AppState,
+    caller: Caller,
+    tour: TourId,
+    id: ShowtimeId,
+) -> Result<(Box<SettingsView>, RoundSettings), Problem> {
+    let view = with_retry(|| app.tours.get_round_settings(caller, tour, id)).await?;
+    let round = view.round.clone().ok_or_else(no_such_showtime)?;
+    Ok((view, round))
+}
+
+fn limit_fields(round: &RoundSettings) -> Vec<Field> {
+    vec![
+        Field::text("tour-limit", &text_of(round.tour_seats_max)),
+        Field::checkbox("addresses", round.tour_counts_addresses).labelled("rounds-limit-addresses"),
+    ]
+}
+
+/// Whether the round's form has the checkbox for public randomness. One that it lacks would look unticked.
+fn asks_for_randomness(view: &SettingsView) -> bool {
+    view.settings.method == Method::Draw && matches!(view.state, QueueState::Scheduled | QueueState::Prequeue)
+}
+
+fn round_fields(id: ShowtimeId, view: &SettingsView, round: &RoundSettings, zone: &VenueTimeZone) -> Vec<Field> {
+    let sale = &view.settings;
+    let text = |name: &str, value: &str| Field::text(&format!("{name}-{id}"), value);
+    let time = |name: &str, at: Option<Timestamp>| {
+        Field::time(&format!("{name}-{id}"), &text_of(at.map(|at| zone.format(at))))
+    };
+    let method = sale.method.to_string();
+    let mut fields = vec![
+        text("name", &round.name).labelled("phases-name"),
+        text("method", &method).labelled("round-method").shown_as_key(&format!("dates-{method}")),
+        time("opens", sale.opens_at).labelled("round-opening"),
+        time("joins", sale.prequeue_at).labelled("round-joins-at"),
+    ];
+    if asks_for_randomness(view) {
+        fields.push(Field::checkbox(&format!("public-{id}"), sale.beacon.is_some()).labelled("ballot-public"));
+    }
+    if let Some(turn) = round.ballot_turn {
+        fields.push(text("hours", &turn.0.div_ceil(HOUR.0).to_string()).labelled("ballot-hours"));
+        fields.push(time("ends", sale.closes_at).labelled("ballot-ends-at"));
+    }
+    fields
+}
+
+fn merge(visit: &mut Visit, form: &Form, fields: &[Field]) -> Result<Form, Rejection> {
+    let merged = visit.merge(form, fields);
+    if visit.has_conflicts() { Err(Rejection::Conflict) } else { Ok(merged) }
+}
+
+async fn try_save_limit(visit: &mut Visit, caller: Caller, tour: TourId, form: &Form) -> Result<(), Rejection> {
+    let app = visit.app.clone();
+    let id = tour.first_round();
+    let (_, read) = read_round(&app, caller, tour, id).await.map_err(Rejection::Refused)?;
+    let merged = merge(visit, form, &limit_fields(&read))?;
+    let mut reader = FormReader::new(&merged);
+    let max = reader.edited("tour-limit", "number", |text| positive(text).filter(|max| *max <= 10_000));
+    let values =
+        [max.map(RoundValue::TourSeatsMax), reader.edited_checkbox("addresses").map(RoundValue::TourCountsAddresses)];
+    reader.finish(()).map_err(Rejection::Fields)?;
+    let patch = Patch::new(values.into_iter().flatten()).unless_changed_since(&read);
+    let key = IdempotencyKey::new(None);
+    with_retry(|| app.tours.patch_round(caller, tour, &key, id, &patch)).await.map(drop).map_err(Rejection::Refused)
 }
 
 /// A new round has the pace and the source of randomness of the current one, but never the pace of a ballot.
 async fn try_add_round(app: &AppState, caller: Caller, tour: TourId, form: &Form) -> Result<(), Rejection> {
     let status = with_retry(|| app.tours.get_own_tour(caller, tour)).await.map_err(Rejection::Refused)?;
     let current = status.tour().map_or(tour.first_round(), |it| it.current_round);
-    let mut before = Sale { closes_at: None, ..sale_of(app, current).await.map_err(Rejection::Refused)? };
-    if status.tour().is_some_and(|it| it.rounds.iter().any(|it| it.round == current && it.ballot.is_some())) {
+    let (view, current) = read_round(app, caller, tour, current).await.map_err(Rejection::Refused)?;
+    let mut before = Sale { closes_at: None, ..view.settings.sale() };
+    if current.ballot_turn.is_some() {
         before.admission = Sale::default().admission;
     }
     let zone = VenueTimeZone::of(tour_zone(&status));
-    let mut reader = FormReader::new(form).for_new_record();
+    let mut reader = FormReader::new(form);
     let name = read_name(&mut reader, "new");
     reader.required_text("name-new");
     reader.required_text("opens-new");
@@ -120,7 +201,7 @@ async fn try_add_round(app: &AppState, caller: Caller, tour: TourId, form: &Form
 async fn try_add_ballot(app: &AppState, caller: Caller, tour: TourId, form: &Form) -> Result<(), Rejection> {
     let status = with_retry(|| app.tours.get_own_tour(caller, tour)).await.map_err(Rejection::Refused)?;
     let zone = VenueTimeZone::of(tour_zone(&status));
-    let mut reader = FormReader::new(form).for_new_record();
+    let mut reader = FormReader::new(form);
     let name = read_name(&mut reader, "ballot");
     for field in ["name-ballot", "opens-ballot", "hours-ballot"] {
         reader.required_text(field);
@@ -140,39 +221,42 @@ async fn try_add_ballot(app: &AppState, caller: Caller, tour: TourId, form: &For
 }
 
 async fn try_save_round(
-    app: &AppState,
+    visit: &mut Visit,
     caller: Caller,
     tour: TourId,
-    round: ShowtimeId,
+    id: ShowtimeId,
     form: &Form,
 ) -> Result<(), Rejection> {
+    let app = visit.app.clone();
     let status = with_retry(|| app.tours.get_own_tour(caller, tour)).await.map_err(Rejection::Refused)?;
-    let before = sale_of(app, round).await.map_err(Rejection::Refused)?;
-    let suffix = round.to_string();
-    let mut reader = FormReader::new(form);
-    let name = read_name(&mut reader, &suffix);
+    let (view, round) = read_round(&app, caller, tour, id).await.map_err(Rejection::Refused)?;
     let zone = VenueTimeZone::of(tour_zone(&status));
-    let settings = read_times(&mut reader, &suffix, &zone, &before, app.ctx.clock.now()).settings;
+    let fields = round_fields(id, &view, &round, &zone);
+    let merged = merge(visit, form, &fields)?;
+    let suffix = id.to_string();
+    let mut reader = FormReader::new(&merged);
+    let name = read_name(&mut reader, &suffix);
+    let settings = read_times(&mut reader, &suffix, &zone, &view.settings.sale(), app.ctx.clock.now()).settings;
     let turn = read_turn(&mut reader, &suffix);
-    let beacon = reader.edited_checkbox(&format!("public-{suffix}")).map(|is_public| is_public.then(default_round));
+    let is_public = if asks_for_randomness(&view) { reader.edited_checkbox(&format!("public-{id}")) } else { None };
+    let beacon = is_public.map(|is_public| is_public.then(default_round));
     reader.finish(()).map_err(Rejection::Fields)?;
+
+    let key = IdempotencyKey::new(None);
     if settings != SalePatch::default() || beacon.is_some() {
-        let change = || SaleChange { settings: settings.clone(), round: beacon.clone(), ..SaleChange::default() };
-        with_retry(|| app.tours.update_round(caller, round, &form.key, change())).await.map_err(Rejection::Refused)?;
+        let save = || async {
+            let change = SaleChange { settings: settings.clone(), round: beacon.clone(), ..SaleChange::default() };
+            let patch = app.tours.round_sale_patch(caller, id, change, &view.settings).await?;
+            app.sales.patch_settings(caller, id, &key, patch.unless_changed_since(&view.settings)).await
+        };
+        with_retry(save).await.map_err(Rejection::Refused)?;
     }
-    if let Some(turn) = turn {
-        let key = form.key.step("turn");
-        with_retry(|| app.tours.set_ballot_turn(caller, tour, &key, round, turn)).await.map_err(Rejection::Refused)?;
-    }
-    if let Some(name) = name {
-        let key = form.key.step("name");
-        with_retry(|| app.tours.rename_round(caller, tour, &key, round, &name)).await.map_err(Rejection::Refused)?;
+    let values = [name.map(RoundValue::Name), turn.map(|turn| RoundValue::BallotTurn(Some(turn)))];
+    let patch = Patch::new(values.into_iter().flatten()).unless_changed_since(&round);
+    if !patch.values.is_empty() {
+        with_retry(|| app.tours.patch_round(caller, tour, &key, id, &patch)).await.map_err(Rejection::Refused)?;
     }
     Ok(())
-}
-
-async fn sale_of(app: &AppState, round: ShowtimeId) -> Result<Sale, Problem> {
-    Ok(app.ctx.cache.showtime_or_round(round).await?.status_now().await?.view.sale.clone())
 }
 
 /// The name, if it was edited.
@@ -232,12 +316,13 @@ async fn respond(
     tour: TourId,
     caller: Caller,
     visit: Visit,
+    part: Part,
     form: &Form,
     saved: Result<(), Rejection>,
 ) -> Result<Response, Problem> {
     match saved {
         Ok(()) => visit.redirect(&format!("{}?done=rounds", path_of(tour)), None, None),
-        Err(rejection) => render(tour, caller, visit, Some((form, rejection)), None).await,
+        Err(rejection) => render(tour, caller, visit, Some(Unsaved { part, form, rejection }), None).await,
     }
 }
 
@@ -245,7 +330,7 @@ async fn render(
     tour: TourId,
     caller: Caller,
     mut visit: Visit,
-    rejected: Option<(&Form, Rejection)>,
+    unsaved: Option<Unsaved<'_>>,
     done: Option<&str>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -253,27 +338,14 @@ async fn render(
     let (first_round, event) = with_retry(|| app.access_codes.reload_own_sale(caller, tour.first_round())).await?;
     let state = status.tour().ok_or_else(|| Problem::internal("a round has no tour"))?;
     let zone = VenueTimeZone::of(tour_zone(&status));
-    let mut saved = vec![
-        ("tour-limit".to_owned(), text_of(state.limit.seats_max)),
-        ("addresses".to_owned(), if state.limit.counts_addresses { "1" } else { "" }.to_owned()),
-    ];
+    let mut parts = vec![(Part::NewRound, Vec::new())];
     let mut rounds = Vec::new();
     for it in &state.rounds {
-        let time = |at: Option<Timestamp>| text_of(at.map(|at| zone.format(at)));
-        let mut fields = vec![("name", it.name.clone())];
-        let sale = sale_of(&app, it.round).await?;
-        if is_ahead(it) {
-            let method = sale.method.to_string();
-            fields.extend([("method", method), ("opens", time(it.opens_at)), ("joins", time(it.prequeue_at))]);
+        let (view, round) = read_round(&app, caller, tour, it.round).await?;
+        if it.round == tour.first_round() {
+            parts.push((Part::Limit, limit_fields(&round)));
         }
-        if is_ahead(it) && sale.method == Method::Draw {
-            fields.push(("public", if sale.beacon.is_some() { "1" } else { "" }.to_owned()));
-        }
-        if let Some(ballot) = it.ballot {
-            let hours = ballot.turn.0.div_ceil(HOUR.0).to_string();
-            fields.extend([("hours", hours), ("ends", time(sale.closes_at))]);
-        }
-        saved.extend(fields.into_iter().map(|(name, value)| (format!("{name}-{}", it.round), value)));
+        parts.push((Part::Round(it.round), round_fields(it.round, &view, &round, &zone)));
         rounds.push(RoundRow {
             round: it.round.to_string(),
             name: it.name.clone(),
@@ -283,21 +355,29 @@ async fn render(
             entry: requirements_view(&app, &it.gate),
         });
     }
-    let mut forms = form_values(saved, None, done);
-    forms.saved = forms.values.clone();
+    let mut forms = Forms { done: done.map(str::to_owned), ..Forms::default() };
     forms.values.insert("hours-ballot".to_owned(), (BALLOT_TURN_DEFAULT.0 / HOUR.0).to_string());
-    if !rejected.as_ref().is_some_and(|(form, _)| form.has("ballot")) {
+    if !unsaved.as_ref().is_some_and(|it| it.form.has("ballot")) {
         forms.values.insert("public-ballot".to_owned(), "1".to_owned());
+    }
+    for (part, fields) in &parts {
+        let submitted = unsaved.as_ref().filter(|it| it.part == *part);
+        let rejected = submitted.map(|it| RejectedForm { form: it.form, errors: FieldErrors::new() });
+        let own = form_state(&mut visit, fields, rejected, None);
+        forms.values.extend(own.values);
+        forms.saved.extend(own.saved);
     }
     let mut notice = None;
     let mut refusal = None;
     let mut code = StatusCode::OK;
-    if let Some((form, rejection)) = rejected {
-        forms.values.extend(form.to_resend());
-        code = StatusCode::UNPROCESSABLE_ENTITY;
-        match rejection {
-            Rejection::Fields(errors) => forms.wrong = errors,
-            Rejection::Refused(problem) => {
+    match unsaved.map(|it| it.rejection) {
+        None | Some(Rejection::Conflict) => {}
+        Some(Rejection::Fields(errors)) => {
+            code = StatusCode::UNPROCESSABLE_ENTITY;
+            forms.wrong = errors;
+        }
+        Some(Rejection::Refused(problem)) => {
+            if let Err(problem) = visit.note_conflict(problem) {
                 code = problem.status();
                 refusal = refusal_text(&problem);
                 notice = error_notice(&problem).filter(|_| refusal.is_none());

@@ -6,6 +6,7 @@ use crate::http::session;
 use crate::services::AppState;
 use std::time::Duration;
 use vestibule_engine::{Gate, GateView, SaleAudience, ShowtimeId};
+use vestibule_web::Words;
 use vestibule_web::views::EntryRequirements;
 
 /// After this timeout the page omits the hint. The requirements are still enforced when the buyer joins.
@@ -25,6 +26,23 @@ pub(crate) fn parse_admits(text: &str) -> Option<SaleAudience> {
         "shop" => SaleAudience::Shop,
         other => SaleAudience::Provider(other.strip_prefix("provider:")?.to_owned()),
     })
+}
+
+/// The value that [`parse_admits`] reads.
+pub(crate) fn format_admits(admits: &SaleAudience) -> String {
+    match admits {
+        SaleAudience::Anybody => "anybody".to_owned(),
+        SaleAudience::Confirmed => "confirmed".to_owned(),
+        SaleAudience::Invited => "invited".to_owned(),
+        SaleAudience::Shop => "shop".to_owned(),
+        SaleAudience::Provider(name) => format!("provider:{name}"),
+    }
+}
+
+/// Who may buy, as the organiser's forms call it.
+pub(crate) fn describe_admits(visit: &Visit, gate: &Gate) -> String {
+    let view = requirements_view(&visit.app, gate);
+    Words::of(visit.language).say(&format!("eligibility-{}", view.admits), &[("provider", &view.provider)])
 }
 
 pub(crate) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirements {

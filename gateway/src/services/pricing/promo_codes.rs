@@ -7,10 +7,9 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use std::collections::BTreeMap;
 use vestibule_engine::{
-    GetPricingDetails, GetPricingOptions, GetPromoCodes, PRICE_MAX, PromoCode, PromoCodeView, PromoEffect, PromoLimits,
-    PutPromoCode, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
+    GetPromoCodes, PRICE_MAX, Patch, PromoCode, PromoCodeView, PromoEffect, PromoLimits, PromoSettings, PromoValue,
+    RequestId, SettingsChange, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
 };
 
 /// A code of a showtime with the types `from`, for one with the types `to`. `None` if that lacks the type it unlocks.
@@ -40,16 +39,6 @@ pub(in crate::services) fn limits_for_other_types(
 }
 
 impl PricingService {
-    /// The limits of the codes that have any.
-    pub(crate) async fn list_promo_limits(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-    ) -> Result<BTreeMap<String, PromoLimits>, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.read(GetPricingDetails(id)).await?.promo_limits)
-    }
-
     /// The codes of a showtime of the caller's organisation, in alphabetical order.
     pub(crate) async fn list_promo_codes(
         &self,
@@ -69,48 +58,72 @@ impl PricingService {
         promo: &PromoCode,
         limits: &PromoLimits,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        // The engine's messages name its own fields.
-        let (field, is_valid) = match promo.effect {
-            PromoEffect::Percent(percent) => ("percentOff", (1..=100).contains(&percent)),
-            PromoEffect::Amount(amount) => ("amountOff", (1..=PRICE_MAX).contains(&amount)),
-            PromoEffect::Unlock(it) => {
-                ("unlocksTicketType", it.find_in(&self.ctx.cluster.read(GetPricingOptions(id)).await?.types).is_some())
-            }
-        };
-        if !is_valid {
-            let reason = "expected 1 to 100 percent, a positive amount, or one of the showtime's ticket types";
-            return Err(out_of_bounds(field, reason));
-        }
-        let request = key.request_id(&*self.ctx.ids, organiser.user);
-        let had_limits = self.list_promo_limits(caller, id).await?.contains_key(&promo.code);
-        // Two kinds of command must not share a request id, and a retry may find the limits removed.
-        let written = if had_limits || *limits != PromoLimits::default() {
-            let request = key.step("limits").request_id(&*self.ctx.ids, organiser.user);
-            self.ctx
-                .change_showtime(id, request, vec![ShowtimeChange::LimitedPromoCode(promo.clone(), limits.clone())])
-                .await?
-        } else {
-            self.change(
-                &showtime,
-                request,
-                ShardCommand::PutPromoCode(PutPromoCode { showtime: id, promo: promo.clone() }),
-            )
-            .await?
-        };
+        let (organiser, _) = self.ctx.get_own_showtime(caller, id).await?;
+        self.check_effect(id, promo.effect).await?;
+        let request = key.step("limits").request_id(&*self.ctx.ids, organiser.user);
+        let change = ShowtimeChange::LimitedPromoCode(promo.clone(), limits.clone());
+        let written = self.ctx.change_showtime(id, request, vec![change]).await?;
         audit_notes::change("promo-code", "", promo.code.as_str());
         Ok(written)
     }
 
+    /// Creates a code. Fails if the showtime has it with other settings.
+    pub(crate) async fn create_promo_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        code: &str,
+        settings: &PromoSettings,
+    ) -> Result<(), ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        self.check_effect(id, settings.effect).await?;
+        self.change_code(id, code, SettingsChange::CreatePromoCode(code.to_owned(), settings.clone())).await
+    }
+
+    /// Changes some settings of an existing code.
+    pub(crate) async fn patch_promo_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        code: &str,
+        patch: &Patch<PromoValue>,
+    ) -> Result<(), ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        for value in &patch.values {
+            if let PromoValue::Effect(effect) = value {
+                self.check_effect(id, *effect).await?;
+            }
+        }
+        self.change_code(id, code, SettingsChange::PromoCode(code.to_owned(), patch.clone())).await
+    }
+
     /// Ends a code now, unless the showtime lacks it or it has ended.
     pub(crate) async fn end_promo_code(&self, caller: Caller, id: ShowtimeId, code: &str) -> Result<(), ServiceError> {
-        let codes = self.list_promo_codes(caller, id).await?;
-        let now = self.ctx.clock.now();
-        let is_running = |promo: &PromoCode| promo.code == code && promo.until.is_none_or(|until| until > now);
-        let Some(promo) = codes.into_iter().map(|view| view.promo).find(is_running) else { return Ok(()) };
+        // The audit log must not name a text that is no code.
+        if !self.list_promo_codes(caller, id).await?.iter().any(|it| it.promo.code == code) {
+            return Ok(());
+        }
         audit_notes::action("promo-code-end");
-        let ended = PromoCode { until: Some(now), ..promo };
-        let limits = self.list_promo_limits(caller, id).await?.remove(code).unwrap_or_default();
-        self.save_promo_code(caller, id, &IdempotencyKey::new(None), &ended, &limits).await.map(drop)
+        self.change_code(id, code, SettingsChange::EndPromoCode(code.to_owned())).await
+    }
+
+    async fn change_code(&self, id: ShowtimeId, code: &str, change: SettingsChange) -> Result<(), ServiceError> {
+        self.ctx.change_settings(id, RequestId(self.ctx.ids.draw()), change).await?;
+        audit_notes::change("promo-code", "", code);
+        Ok(())
+    }
+
+    /// The engine checks this too, but its messages name its own fields.
+    async fn check_effect(&self, id: ShowtimeId, effect: PromoEffect) -> Result<(), ServiceError> {
+        let (field, is_valid) = match effect {
+            PromoEffect::Percent(percent) => ("percentOff", (1..=100).contains(&percent)),
+            PromoEffect::Amount(amount) => ("amountOff", (1..=PRICE_MAX).contains(&amount)),
+            PromoEffect::Unlock(it) => {
+                let count = self.ctx.read_settings(id).await?.settings.types.len();
+                ("unlocksTicketType", (1..=count).contains(&usize::from(it.0)))
+            }
+        };
+        let reason = "expected 1 to 100 percent, a positive amount, or one of the showtime's ticket types";
+        if is_valid { Ok(()) } else { Err(out_of_bounds(field, reason)) }
     }
 }

@@ -8,11 +8,13 @@ use crate::common::error::ServiceError;
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use std::sync::Arc;
 use vestibule_engine::{
-    GetPricingDetails, GetPricingOptions, Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeChange,
-    ShowtimeId, TicketType, TicketTypeId, TypeLimits, TypeSettings,
+    GetPricingOptions, Money, Patch, Refusal, RequestId, SettingValue, ShowtimeChange, ShowtimeId, TaxRate, TicketType,
+    TicketTypeId, TypeSettings,
 };
+
+/// How often a change of one type is sent while other types keep changing.
+const ATTEMPTS_MAX: usize = 5;
 
 /// The type with this name, preferring one that is on sale.
 pub(in crate::services) fn find_by_name(types: &[TicketType], name: &str) -> Option<TicketTypeId> {
@@ -20,23 +22,29 @@ pub(in crate::services) fn find_by_name(types: &[TicketType], name: &str) -> Opt
     named.min_by_key(|(it, _)| it.is_retired).map(|(_, number)| TicketTypeId(number))
 }
 
-impl PricingService {
-    /// A showtime of the caller's organisation, with its uncached ticket types.
-    pub(crate) async fn get_ticket_types(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-    ) -> Result<(Arc<Showtime>, PricingOptions), ServiceError> {
-        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        Ok((showtime, self.ctx.cluster.read(GetPricingOptions(id)).await?))
-    }
+/// Validates all types of a showtime.
+fn resolve_settings(showtime: &Showtime, specs: &[TicketTypeSpec]) -> Result<Vec<TypeSettings>, ServiceError> {
+    let types = TicketTypeSpec::resolve_all(specs, &showtime.layout.map, showtime.info.currency)?;
+    Ok(specs.iter().zip(types).map(|(spec, it)| spec.settings(it)).collect())
+}
 
-    /// A showtime's uncached ticket types with all their settings.
-    pub(crate) async fn type_settings(&self, id: ShowtimeId) -> Result<Vec<TypeSettings>, ServiceError> {
-        let cluster = &self.ctx.cluster;
-        let types = cluster.read(GetPricingOptions(id)).await?.types;
-        let options = cluster.read(GetPricingDetails(id)).await?.options;
-        Ok(TypeSettings::list(&types, &options, &cluster.tier_choices(id).await?))
+fn note_price_changes(showtime: &Showtime, before: &[TypeSettings], after: &[TypeSettings]) {
+    let currency = showtime.info.currency;
+    for (old, new) in before.iter().zip(after) {
+        let prices = old.ticket_type.prices.iter().zip(&new.ticket_type.prices);
+        for (category, (&from, &to)) in showtime.layout.map.categories.iter().zip(prices) {
+            if let (Some(from), Some(to)) = (from, to) {
+                let [from, to] = [from, to].map(|amount| Money { amount, currency });
+                audit_notes::price(&format!("{}, {}", new.ticket_type.name, category.name), from, to);
+            }
+        }
+    }
+}
+
+impl PricingService {
+    /// The organisation's tax rate as the showtime has it, uncached. It is no setting of the showtime.
+    pub(crate) async fn usual_tax_rate(&self, id: ShowtimeId) -> Result<Option<TaxRate>, ServiceError> {
+        Ok(self.ctx.cluster.read(GetPricingOptions(id)).await?.tax.map(|it| it.rate))
     }
 
     /// Replaces the types. Fails if they have changed since `version`.
@@ -48,47 +56,47 @@ impl PricingService {
         version: u64,
         specs: &[TicketTypeSpec],
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (showtime, before) = self.get_ticket_types(caller, id).await?;
-        let map = &showtime.layout.map;
-        let currency = showtime.info.currency;
-        let types = TicketTypeSpec::resolve_all(specs, map, currency)?;
-        let request = key.request_id(&*self.ctx.ids, caller.organiser()?.user);
-        let command = ShardCommand::SetTicketTypes(SetTicketTypes { showtime: id, version, types: types.clone() });
-        let all: Vec<_> = specs.iter().zip(&types).map(|(spec, it)| spec.settings(it.clone())).collect();
-        let has_settings = |it: &TypeSettings| it.limits != TypeLimits::default() || it.is_tier.is_some();
-        let written = if all.iter().chain(&self.type_settings(id).await?).any(has_settings) {
-            self.ctx.change_showtime(id, step(request, "limits"), vec![ShowtimeChange::for_types(version, all)]).await?
-        } else {
-            self.change(&showtime, request, command).await?
-        };
-        for (old, new) in before.types.iter().zip(&types) {
-            for (category, (&from, &to)) in map.categories.iter().zip(old.prices.iter().zip(&new.prices)) {
-                if let (Some(from), Some(to)) = (from, to) {
-                    let [from, to] = [from, to].map(|amount| Money { amount, currency });
-                    audit_notes::price(&format!("{}, {}", new.name, category.name), from, to);
-                }
-            }
-        }
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let before = self.ctx.read_settings(id).await?.settings.types;
+        let after = resolve_settings(&showtime, specs)?;
+        let request = step(key.request_id(&*self.ctx.ids, organiser.user), "limits");
+        let change = ShowtimeChange::for_types(version, after.clone());
+        let written = self.ctx.change_showtime(id, request, vec![change]).await?;
+        note_price_changes(&showtime, &before, &after);
         Ok(written)
     }
 
-    /// Changes the type `edited`, or adds a type. Repeating it changes nothing.
+    /// Adds a type or, if `edited` has its position and the settings that were read, changes one that still has them.
+    /// Concurrent changes of other types hold. Repeating it changes nothing.
     pub(crate) async fn save_ticket_type(
         &self,
         caller: Caller,
         id: ShowtimeId,
-        version: u64,
-        edited: Option<TicketTypeId>,
+        edited: Option<(usize, &TypeSettings)>,
         spec: &TicketTypeSpec,
     ) -> Result<(), ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let types = self.type_settings(id).await?;
-        let mut specs = TicketTypeSpec::list(&types, &showtime.layout.map, showtime.info.currency);
-        match edited.and_then(|it| usize::from(it.0).checked_sub(1)).filter(|&index| index < specs.len()) {
-            Some(index) => specs[index] = spec.clone(),
-            None if specs.contains(spec) => {}
-            None => specs.push(spec.clone()),
+        let new = spec.settings(spec.resolve(&showtime.layout.map, showtime.info.currency)?);
+        for _ in 0..ATTEMPTS_MAX {
+            let before = self.ctx.read_settings(id).await?.settings;
+            let mut after = before.types.clone();
+            match edited {
+                Some((index, read)) => {
+                    let current = after.get_mut(index).filter(|it| **it == *read || **it == new);
+                    *current.ok_or(Refusal::EditConflict)? = new.clone();
+                }
+                None if after.contains(&new) => {}
+                None => after.push(new.clone()),
+            }
+            resolve_settings(&showtime, &TicketTypeSpec::list(&after, &showtime.layout.map, showtime.info.currency))?;
+            let patch = Patch::new([SettingValue::Types(after.clone())]).unless_changed_since(&before);
+            match self.ctx.patch_settings(id, RequestId(self.ctx.ids.draw()), patch).await {
+                Err(ServiceError::Refused { refusal: Refusal::EditConflict, .. }) => continue,
+                written => written?,
+            };
+            note_price_changes(&showtime, &before.types, &after);
+            return Ok(());
         }
-        self.set_ticket_types(caller, id, &IdempotencyKey::new(None), version, &specs).await.map(drop)
+        Err(Refusal::EditConflict.into())
     }
 }

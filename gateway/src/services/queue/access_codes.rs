@@ -1,4 +1,4 @@
-//! What staff do with a sale's access codes: add them to many dates, look one up, release or revoke it, and set the shared code.
+//! What staff do with a sale's access codes: add them to many dates, look one up, release or revoke it, and check a shared code.
 
 use super::entry_gate::{invitation_code_id, invitation_code_ids};
 use super::service::QueueService;
@@ -13,8 +13,8 @@ use futures::future::try_join_all;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccessCodeView, CODES_AT_ONCE_MAX, Fingerprint, GetAccessCode, GetSharedCode, IdentityCommand, SHARED_CODE_LEN_MAX,
-    SharedCode, SharedCodeView, ShowtimeId,
+    AccessCodeView, CODES_AT_ONCE_MAX, CodeText, Fingerprint, GetAccessCode, IdentityCommand, SHARED_CODE_LEN_MAX,
+    ShowtimeId,
 };
 
 /// The minimum number of letters and digits of a shared code.
@@ -147,62 +147,31 @@ impl AccessCodeService {
         Ok(())
     }
 
-    pub(crate) async fn get_shared_code(&self, caller: Caller, id: ShowtimeId) -> Result<SharedCodeView, ServiceError> {
-        self.queue.get_own_gated(caller, id).await?;
-        Ok(self.ctx.cluster.read(GetSharedCode(id)).await?)
-    }
-
     pub(crate) async fn is_shared_code(
         &self,
         caller: Caller,
         id: ShowtimeId,
         typed: &str,
     ) -> Result<bool, ServiceError> {
-        let Some(shared) = self.get_shared_code(caller, id).await?.code else { return Ok(false) };
+        self.queue.get_own_gated(caller, id).await?;
+        let Some(shared) = self.ctx.read_settings(id).await?.settings.shared_code else { return Ok(false) };
         Ok(shared.fingerprint == invitation_code_id(self.queue.code_salt(id).await?, typed))
     }
 
-    /// Sets the shared code, or removes it if `text` is `None`.
-    pub(crate) async fn set_shared_code(
+    /// Validates a new shared code for a sale of the caller's organisation.
+    pub(crate) async fn parse_shared_code(
         &self,
         caller: Caller,
         id: ShowtimeId,
-        text: Option<&str>,
-        orders_max: Option<u32>,
-    ) -> Result<SharedCodeView, ServiceError> {
-        let before = self.get_shared_code(caller, id).await?;
-        let code = match text {
-            Some(text) => Some(self.parse_shared_code(id, text.trim(), orders_max).await?),
-            None if orders_max.is_some() => return Err(out_of_bounds("code", "a limit needs a code")),
-            None => None,
-        };
-        let text_of = |it: &Option<SharedCode>| it.as_ref().map(|it| it.text.clone()).unwrap_or_default();
-        let limit_of = |it: &Option<SharedCode>| it.as_ref().and_then(|it| it.orders_max).map(|max| max.to_string());
-        audit_notes::change("shared-code", text_of(&before.code), text_of(&code));
-        audit_notes::change(
-            "shared-code-orders",
-            limit_of(&before.code).unwrap_or_default(),
-            limit_of(&code).unwrap_or_default(),
-        );
-        self.queue.sessions.send_identity_command(id.group(), IdentityCommand::SetSharedCode(id, code)).await?;
-        self.get_shared_code(caller, id).await
-    }
-
-    async fn parse_shared_code(
-        &self,
-        id: ShowtimeId,
         text: &str,
-        orders_max: Option<u32>,
-    ) -> Result<SharedCode, ServiceError> {
+    ) -> Result<CodeText, ServiceError> {
+        self.queue.get_own_gated(caller, id).await?;
+        let text = text.trim();
         check_shared_code(text)?;
         if self.find_code(id, text).await?.is_some() {
             return Err(out_of_bounds("code", "the sale has this code as a personal one"));
         }
-        Ok(SharedCode {
-            text: text.to_owned(),
-            fingerprint: invitation_code_id(self.queue.code_salt(id).await?, text),
-            orders_max,
-        })
+        Ok(CodeText { text: text.to_owned(), fingerprint: invitation_code_id(self.queue.code_salt(id).await?, text) })
     }
 }
 

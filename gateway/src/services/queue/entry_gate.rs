@@ -82,14 +82,6 @@ impl QueueService {
         self.sessions.send_identity_command(id.group(), IdentityCommand::SetSharedCode(id, Some(code))).await.map(drop)
     }
 
-    /// Sets the gate for a sale of the caller's organisation.
-    pub(crate) async fn set_gate(&self, caller: Caller, id: ShowtimeId, gate: Gate) -> Result<GateView, ServiceError> {
-        self.get_own_gated(caller, id).await?;
-        self.check_provider(&gate)?;
-        self.sessions.send_identity_command(id.group(), IdentityCommand::SetGate(id, gate)).await?;
-        self.get_gate(id, true).await
-    }
-
     pub(in crate::services) fn check_provider(&self, gate: &Gate) -> Result<(), ServiceError> {
         if matches!(&gate.admits, SaleAudience::Provider(name) if self.sessions.providers().iter().all(|it| it.name != *name))
         {

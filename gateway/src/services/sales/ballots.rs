@@ -39,18 +39,6 @@ impl TourService {
         if is_ballot { Ok(status) } else { Err(no_such_showtime()) }
     }
 
-    pub(crate) async fn set_ballot_turn(
-        &self,
-        caller: Caller,
-        tour: TourId,
-        key: &IdempotencyKey,
-        round: ShowtimeId,
-        turn: Millis,
-    ) -> Result<WriteResult<()>, ServiceError> {
-        let applied = self.change_tour(caller, tour, key, TourChange::SetBallotTurn(round, turn)).await?;
-        applied.into_write_result(None, |_| Ok(()))
-    }
-
     /// Gives up on the invitations that no relay has sent.
     pub(crate) async fn stop_waiting(
         &self,

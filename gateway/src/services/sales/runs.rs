@@ -1,7 +1,6 @@
 //! The service for runs, presales and festivals.
 
 use super::draft_outline::WeeklyRule;
-use super::expected_demand::ExpectedDemand;
 use super::service::SalesService;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
@@ -38,18 +37,5 @@ impl RunService {
             return Ok(WriteResult { value: id, replayed: true, index: 0 });
         }
         self.sales.save_draft(caller, key, &draft).await
-    }
-
-    /// Whether a sale has access codes that a replacement could not use, because it would be in another group.
-    pub(crate) async fn replacement_loses_codes(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        crowd: ExpectedDemand,
-    ) -> Result<bool, ServiceError> {
-        if self.sales.queue.get_gate(id, true).await?.codes == 0 {
-            return Ok(false);
-        }
-        Ok(crowd.is_hot() && self.sales.get_dedicated_group(caller, id).await?.until.is_none())
     }
 }

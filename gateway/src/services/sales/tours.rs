@@ -17,8 +17,9 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    ChangeTour, CreateTour, EventId, FirstCommand, GetTours, Outcome, RoundStatus, Sale, SalePatch, ShardCommand,
-    ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
+    ChangeTour, CreateTour, EventId, FirstCommand, GetTours, Outcome, Patch, RoundStatus, RoundValue, Sale, SalePatch,
+    SettingValue, SettingsChange, SettingsView, ShardCommand, ShowtimeId, ShowtimeSettings, Timestamp, TourChange,
+    TourId,
 };
 
 /// Creates and changes tours.
@@ -122,18 +123,46 @@ impl TourService {
         Ok(written)
     }
 
-    pub(crate) async fn set_limit(
+    /// Changes some settings of a round, or the limit of its tour, which every round has.
+    pub(crate) async fn patch_round(
         &self,
         caller: Caller,
         tour: TourId,
         key: &IdempotencyKey,
-        limit: TourLimit,
+        round: ShowtimeId,
+        patch: &Patch<RoundValue>,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let before = self.get_own_tour(caller, tour).await?.tour().map(|it| it.limit).unwrap_or_default();
-        let applied = self.change_tour(caller, tour, key, TourChange::SetLimit(limit)).await?;
-        let text_of = |it: TourLimit| it.seats_max.map(|max| max.to_string()).unwrap_or_default();
-        audit_notes::change("per-buyer", text_of(before), text_of(limit));
-        applied.into_write_result(None, |_| Ok(()))
+        let (organiser, first_round) = self.ctx.get_own_queue(caller, tour.first_round()).await?;
+        let before = self.get_round_settings(caller, tour, round).await?.round.ok_or_else(no_such_showtime)?;
+        for value in &patch.values {
+            if let RoundValue::Name(name) = value {
+                check_name("name", name)?;
+            }
+        }
+        let request = key.request_id(&*self.ctx.ids, organiser.user);
+        let written = self.ctx.change_settings(round, request, SettingsChange::Round(patch.clone())).await?;
+        // The tour is read from the status of its first round.
+        first_round.record_change(written.index);
+        for value in &patch.values {
+            if let RoundValue::TourSeatsMax(after) = *value {
+                let text_of = |max: Option<u32>| max.map(|max| max.to_string()).unwrap_or_default();
+                audit_notes::change("per-buyer", text_of(before.tour_seats_max), text_of(after));
+            }
+        }
+        Ok(written)
+    }
+
+    /// The settings of a round of this tour, which must belong to the caller's organisation.
+    pub(crate) async fn get_round_settings(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        round: ShowtimeId,
+    ) -> Result<Box<SettingsView>, ServiceError> {
+        if !round.is_round() || round.tour() != Some(tour) {
+            return Err(no_such_showtime());
+        }
+        self.sales.get_settings(caller, round).await
     }
 
     pub(crate) async fn add_round(
@@ -159,19 +188,6 @@ impl TourService {
         Ok(written)
     }
 
-    pub(crate) async fn rename_round(
-        &self,
-        caller: Caller,
-        tour: TourId,
-        key: &IdempotencyKey,
-        round: ShowtimeId,
-        name: &str,
-    ) -> Result<WriteResult<()>, ServiceError> {
-        check_name("name", name)?;
-        let applied = self.change_tour(caller, tour, key, TourChange::RenameRound(round, name.to_owned())).await?;
-        applied.into_write_result(None, |_| Ok(()))
-    }
-
     /// Changes a round's method, times, pace or beacon.
     pub(crate) async fn update_round(
         &self,
@@ -180,11 +196,30 @@ impl TourService {
         key: &IdempotencyKey,
         change: SaleChange,
     ) -> Result<WriteResult<Box<Sale>>, ServiceError> {
-        let round = self.sales.queue.get_own_gated(caller, id).await?;
-        let status = round.status_now().await?;
-        let patch = change.round_patch(&status.view.sale)?;
+        let read = self.sales.get_settings(caller, id).await?;
+        let patch = self.round_sale_patch(caller, id, change, &read.settings).await?;
+        let written = self.sales.patch_settings(caller, id, key, patch).await?;
+        Ok(written.map(|view| Box::new(view.settings.sale())))
+    }
+
+    /// Checks a change of a round's method, times, pace or beacon, and builds its patch.
+    pub(crate) async fn round_sale_patch(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        change: SaleChange,
+        read: &ShowtimeSettings,
+    ) -> Result<Patch<SettingValue>, ServiceError> {
+        let status = self.sales.queue.get_own_gated(caller, id).await?.status_now().await?;
+        // The beacon's round follows the opening, so a change of one depends on the other.
+        let expected = match (change.settings.opens_at, &change.round) {
+            (Some(_), None) => vec![SettingValue::Beacon(read.beacon.clone())],
+            (None, Some(Some(_))) => vec![SettingValue::OpensAt(read.opens_at)],
+            _ => Vec::new(),
+        };
+        let patch = change.round_patch(&read.sale())?;
         check_opening(&status, patch.opens_at.flatten(), |it| it.round != id)?;
-        self.sales.update_sale(caller, id, key, patch).await
+        Ok(Patch { values: SettingValue::of_sale_patch(&patch), expected })
     }
 
     pub(super) async fn change_tour(

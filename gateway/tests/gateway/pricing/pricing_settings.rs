@@ -107,8 +107,8 @@ async fn forms_apply_types_and_codes_to_all_dates() {
         assert!(staff.send("POST", &type_action, form.clone()).await.contains("saved this date"));
     }
     staff.submit_ticked(&page.replace("/pricing", "/dates")).await;
-    assert_eq!(staff.send("POST", &type_action, stale).await.status, 412);
-    assert_eq!(types(&world, &first).await, ["1 Member 3000"]);
+    assert_eq!(staff.send("POST", &type_action, stale).await.status, 200);
+    assert_eq!(types(&world, &first).await, ["1 Member 3000", "2 Friend 3500"]);
     assert_eq!(types(&world, &second).await, ["1 Child 2000", "2 Member 3000"]);
 
     staff.open(&format!("{page}?new=code")).await;
@@ -121,7 +121,8 @@ async fn forms_apply_types_and_codes_to_all_dates() {
     assert_eq!(codes(&world, &second).await, ["CLUB null 2 20"]);
 
     staff.open(&format!("{page}?code=CLUB")).await;
-    assert!(staff.submit(&code_action, &[("end", "1"), ("all", "1")]).await.contains("already exists there"));
+    let preview = staff.submit(&code_action, &[("end", "1"), ("all", "1")]).await;
+    assert!(preview.contains("already exists there"), "{}", preview.html);
     staff.submit_ticked(&page.replace("/pricing", "/dates")).await;
     assert!(get(&world, &second, "promo-codes").await["items"][0]["endsAt"].is_string());
 }
