@@ -94,7 +94,8 @@ endpoints!(
 
     /// Copies a showtime to a draft with other dates.
     ///
-    /// On publication, the copy inherits the original's current blocked seats.
+    /// On publication, the copy gets the original's other settings, blocked seats and promo codes, with their times moved.
+    /// It gets no personal access codes, no counts of uses, and no promo codes that staff have ended.
     pub static COPY_SHOWTIME: Endpoint<ShowtimeId, CopyInput, MadeShowtime> =
         Endpoint::post("/api/v1/showtimes/{showtime}/copy")
             .for_organisation(Scope::Sales)

@@ -2,7 +2,7 @@
 //!
 //! The directory records a relocation as a replacement. A replaced sale keeps its buyers and its id, whereas a
 //! relocated one is the same sale under a new id. The successor's draw secret tells the two apart: see
-//! [`mark_as_relocated`].
+//! [`vestibule_engine::mark_as_relocated`].
 
 use crate::common::error::ServiceError;
 use crate::common::single_flight::SingleFlight;
@@ -24,21 +24,9 @@ const WAIT_MAX: Duration = Duration::from_millis(300);
 /// The maximum number of relocations of one showtime that are followed.
 pub(super) const HOPS_MAX: usize = 100;
 
-/// In the draw secret of a relocated showtime, this marker follows 16 random bytes and precedes the former id.
-const MARKER: [u8; 8] = *b"formerly";
-
-/// Stores the former id in the draw secret of a relocated showtime. The directory thus records it atomically with the
-/// replacement. The secret keeps 128 random bits.
-pub(crate) fn mark_as_relocated(mut secret: [u8; 32], former: ShowtimeId) -> [u8; 32] {
-    secret[16..24].copy_from_slice(&MARKER);
-    secret[24..].copy_from_slice(&former.0.to_be_bytes());
-    secret
-}
-
 /// The id that a showtime had before its last relocation.
 pub(crate) fn relocated_from(record: &ShowtimeRecord) -> Option<ShowtimeId> {
-    let former = record.draw_secret[16..].strip_prefix(&MARKER[..])?;
-    Some(ShowtimeId(u64::from_be_bytes(former.try_into().ok()?)))
+    vestibule_engine::relocated_from(&record.draw_secret)
 }
 
 #[derive(Clone, Copy)]

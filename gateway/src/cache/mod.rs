@@ -28,7 +28,7 @@ pub(crate) use brands::{SiteBrandCache, logo_name};
 pub(crate) use broadcast::StatusEvent;
 pub(crate) use catalogue::{CalendarDate, CatalogueCache, DateOptions, EventsFound};
 pub(crate) use event_cache::{CachedEvent, EventCache, read_event};
-pub(crate) use forwards::{ForwardCache, mark_as_relocated, relocated_from};
+pub(crate) use forwards::{ForwardCache, relocated_from};
 pub(crate) use layout::Layout;
 pub(crate) use pages::{PageBody, PageCache};
 pub(crate) use pictures::{CachedPicture, PictureCache, PictureName};

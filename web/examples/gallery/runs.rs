@@ -164,9 +164,26 @@ fn add_timetables(samples: &mut Vec<Sample>) {
     let review =
         find_name(samples, |it: &Planner| matches!(&it.now, PlanStep::Review(step) if !step.overlaps.is_empty()));
     let review = add_variant(samples, &review, "times").review_step();
-    let inherited = InheritedView { rows: timetable, is_restricted: true, has_phase_prices: true, loses_codes: true };
+    let inherited = InheritedView {
+        is_copy: false,
+        exclusions: vec!["places", "ended-promo-codes"],
+        rows: timetable,
+        is_restricted: true,
+        has_phase_prices: true,
+        has_own_codes: true,
+    };
+    let exclusions = [
+        "issued-codes",
+        "uses",
+        "ended-promo-codes",
+        "unrecorded-phases",
+        "access",
+        "holds",
+        "amounts",
+        "missing-items",
+    ];
     review.replacements.insert(show().showtime, inherited.clone());
-    review.inherited = Some(inherited);
+    review.inherited = Some(InheritedView { is_copy: true, exclusions: exclusions.into(), ..inherited });
 }
 
 fn pager(is_beyond_end: bool) -> Option<PagerView> {

@@ -173,9 +173,6 @@ fn add_reviews(samples: &mut Vec<Sample>) {
     for step in ["schedule", "review"] {
         let copy = copy_sample(samples, &format!("plan-{step}"), &format!("tour-copy-{step}"));
         copy.view::<Planner>().adds_tour_date = true;
-        if step == "review" {
-            copy.review_step().inherits_blocks = Some(true);
-        }
     }
 }
 

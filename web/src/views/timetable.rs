@@ -38,10 +38,15 @@ pub struct TimeRow {
     pub misfit: Option<&'static str>,
 }
 
+/// What a draft takes over from the performance that it copies or replaces.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct InheritedView {
+    pub is_copy: bool,
+    /// What it does not keep. Empty only if it copies and replaces nothing.
+    pub exclusions: Vec<&'static str>,
     pub rows: Vec<TimeRow>,
     pub is_restricted: bool,
     pub has_phase_prices: bool,
-    pub loses_codes: bool,
+    /// Whether the other performance has access codes, and is not in a tour.
+    pub has_own_codes: bool,
 }

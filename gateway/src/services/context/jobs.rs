@@ -79,7 +79,7 @@ pub(in crate::services) struct Batch {
 pub(in crate::services) struct Publication {
     pub(in crate::services) ticket_types: Vec<TicketType>,
     pub(in crate::services) limits_by_address: bool,
-    /// Whether `limits_by_address` holds for a copy too. A job from before 0.7.0 takes that from the original.
+    /// Whether `limits_by_address` is final. A relocation, and a job from before 0.7.0, also take the limit from the source.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(in crate::services) has_own_address_limit: bool,
     pub(in crate::services) offers_transfers: bool,
@@ -87,6 +87,9 @@ pub(in crate::services) struct Publication {
     pub(in crate::services) type_limits: Vec<TypeLimits>,
     /// The showtime whose other settings they get.
     pub(in crate::services) original: Option<ShowtimeId>,
+    /// How far the original's phases and promo codes move.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(in crate::services) sale_shift: Option<SaleShift>,
     /// Whether buyers need an invitation code from the start.
     pub(in crate::services) is_presale: bool,
     /// When that presale ends.
@@ -105,6 +108,13 @@ pub(in crate::services) struct Publication {
     /// The tour to create. Only the job of its first dates has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(in crate::services) tour: Option<TourPlan>,
+}
+
+/// Moves times, so that they are as far from `to` as they were from `from`, in local time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::services) struct SaleShift {
+    pub(in crate::services) from: Timestamp,
+    pub(in crate::services) to: Timestamp,
 }
 
 /// The settings of a new tour.

@@ -1,6 +1,6 @@
-//! Compares the settings of two dates. The preview, the job that applies it and a new date all use this one comparison.
+//! Compares the settings of two dates. The preview and the job that applies it both use this one comparison.
 //!
-//! Price bands, ticket types and areas are matched by name. [`Setting::handling`] says which times follow the start.
+//! Price bands, ticket types and areas are matched by name. [`Timetable::moved`] says which times follow the start.
 
 use super::date_settings::DateSettings;
 use super::settings::Setting;
@@ -8,12 +8,13 @@ use super::timetable::{Misfit, Move, Timetable};
 use crate::services::pricing::promo_codes::{for_other_types, limits_for_other_types};
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::services::pricing::ticket_types::find_by_name;
+use crate::services::queue::entry_gate::invitation_code_id;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
     AreaId, BlockView, CategoryId, EntryWindow, Gate, Method, Millis, Money, PassTerms, PromoCode, PromoCodeView,
     PromoEffect, QueueState, ReturnTerms, Sale, SaleAmendment, SaleAudience, SalePatch, SalePhase, SeatId, SeatState,
-    ShowtimeChange, TICKET_TYPES_MAX, TicketAudience, TicketType, TicketTypeId, Timestamp, TransferPolicy,
+    SharedCode, ShowtimeChange, TICKET_TYPES_MAX, TicketAudience, TicketType, TicketTypeId, Timestamp, TransferPolicy,
     TransferTerms, WaitlistTerms,
 };
 
@@ -101,10 +102,10 @@ fn type_facts(it: &TicketTypeSpec) -> Facts {
 }
 
 fn code_facts(date: &DateSettings, promo: &PromoCode) -> Facts {
-    let name = |id: TicketTypeId| {
-        id.find_in(&date.pricing.types).map_or(Fact::Word("pricing-full"), |it| Fact::Text(it.name.clone()))
-    };
-    let limits = date.details.promo_limits.get(&promo.code).cloned().unwrap_or_default();
+    let types = date.types();
+    let name =
+        |id: TicketTypeId| id.find_in(&types).map_or(Fact::Word("pricing-full"), |it| Fact::Text(it.name.clone()));
+    let limits = date.view.promo_limits.get(&promo.code).cloned().unwrap_or_default();
     let mut facts = present([
         match promo.effect {
             PromoEffect::Percent(percent) => ("percent-off", Some(Fact::Number(percent.into()))),
@@ -134,7 +135,7 @@ fn band_name(date: &DateSettings, id: CategoryId) -> Fact {
 }
 
 fn phase_facts(date: &DateSettings, phases: &[SalePhase]) -> Facts {
-    let mut facts = present([("", text(&date.details.options.phase_name))]);
+    let mut facts = present([("", text(&date.view.settings.phase_name))]);
     for it in phases {
         facts.extend([("from", Fact::Time(it.starts_at)), ("", Fact::Text(it.name.clone()))]);
         facts.extend(it.gate.iter().flat_map(gate_facts));
@@ -158,12 +159,15 @@ fn window_facts(date: &DateSettings, windows: &[EntryWindow]) -> Facts {
     facts
 }
 
-/// The settings to compare.
-pub(super) struct Wanted<'a> {
-    /// Decides by a setting and its full name.
-    pub(super) includes: &'a (dyn Fn(Setting, &str) -> bool + Sync),
-    /// Whether the target is a new copy or replacement, whose phases follow its own opening.
-    pub(super) is_new: bool,
+/// Chooses the settings to compare, by the setting and its full name.
+pub(super) type Wanted<'a> = &'a (dyn Fn(Setting, &str) -> bool + Sync);
+
+fn hold_facts(seats: &BTreeSet<SeatId>, has_channel: bool) -> Facts {
+    if seats.is_empty() {
+        return Facts::new();
+    }
+    let note = has_channel.then_some(Fact::Word("dates-own-code"));
+    present([("", Some(Fact::Seats(seats.iter().copied().collect()))), ("", note)])
 }
 
 /// The result of a comparison.
@@ -171,7 +175,7 @@ pub(super) struct Comparison<'a> {
     from: &'a DateSettings,
     to: &'a DateSettings,
     now: Timestamp,
-    wanted: &'a Wanted<'a>,
+    wanted: Wanted<'a>,
     /// The source's times, moved to the target's start.
     times: Timetable,
     pub(super) differences: Vec<Difference>,
@@ -182,18 +186,15 @@ pub(super) struct Comparison<'a> {
 }
 
 impl<'a> Comparison<'a> {
-    pub(super) fn new(from: &'a DateSettings, to: &'a DateSettings, now: Timestamp, wanted: &'a Wanted<'a>) -> Self {
-        let mut times = from.timetable().moved(Move::Start(to.record.starts_at, &to.zone));
-        if wanted.is_new {
-            let sale = &to.view.sale;
-            times = times.moved(Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at });
-        }
+    pub(super) fn new(from: &'a DateSettings, to: &'a DateSettings, now: Timestamp, wanted: Wanted<'a>) -> Self {
+        let times = from.timetable().moved(Move::Start(to.record.starts_at, &to.zone));
         let mut it =
             Self { from, to, now, wanted, times, differences: Vec::new(), matching: Vec::new(), changes: Vec::new() };
-        if !to.is_cancelled {
+        if !to.view.is_cancelled {
             it.compare_prices();
             let types = it.compare_types();
             it.compare_codes(&types);
+            it.compare_access();
             it.compare_schedule();
             it.compare_terms();
             it.compare_pass_terms();
@@ -215,7 +216,7 @@ impl<'a> Comparison<'a> {
 
     fn add_named(&mut self, setting: Setting, name: String, [current, new]: [Facts; 2], planned: Planned) -> bool {
         let is_shared = setting.belongs_to_rounds() && self.to.record.showtime.tour().is_some();
-        if is_shared || !(self.wanted.includes)(setting, &name) {
+        if is_shared || !(self.wanted)(setting, &name) {
             return false;
         }
         if current == new {
@@ -275,18 +276,18 @@ impl<'a> Comparison<'a> {
         let from = self.from;
         let to = self.to;
         let current = self.to.ticket_types();
-        let before = to.type_settings();
+        let [from_types, to_types] = [from, to].map(DateSettings::types);
+        let before = to.view.settings.types.clone();
         let mut all = before.clone();
         let position = |types, name: &str| find_by_name(types, name).map(|it| usize::from(it.0) - 1);
         for (index, spec) in from.ticket_types().iter().enumerate() {
             // A type that differs only in its name was renamed.
             let is_renamed = |it: &TicketTypeSpec| {
-                position(&from.pricing.types, &it.name).is_none()
+                position(&from_types, &it.name).is_none()
                     && TicketTypeSpec { name: spec.name.clone(), ..it.clone() } == *spec
             };
-            let there =
-                position(&to.pricing.types, &spec.name).or(current.get(index).is_some_and(is_renamed).then_some(index));
-            if position(&from.pricing.types, &spec.name) != Some(index) || there.is_none() && spec.is_retired {
+            let there = position(&to_types, &spec.name).or(current.get(index).is_some_and(is_renamed).then_some(index));
+            if position(&from_types, &spec.name) != Some(index) || there.is_none() && spec.is_retired {
                 continue;
             }
             let fits = if there.is_some() || all.len() < TICKET_TYPES_MAX { self.same_currency() } else { Err("full") };
@@ -306,25 +307,23 @@ impl<'a> Comparison<'a> {
                 _ => {}
             }
         }
-        self.changes.extend((all != before).then(|| ShowtimeChange::for_types(to.pricing.version, all.clone())));
+        self.changes.extend((all != before).then(|| ShowtimeChange::for_types(to.view.types_version, all.clone())));
         all.into_iter().map(|it| it.ticket_type).collect()
     }
 
     fn compare_codes(&mut self, types: &[TicketType]) {
         let from = self.from;
         let to = self.to;
+        let from_types = from.types();
         let known: BTreeMap<_, _> = to.codes.iter().map(|it| (&it.promo.code, it)).collect();
         for PromoCodeView { promo, .. } in &from.codes {
             let there = known.get(&promo.code);
             if there.is_none() && promo.until.is_some_and(|until| until <= self.now) {
                 continue;
             }
-            let limits = from
-                .details
-                .promo_limits
-                .get(&promo.code)
-                .map(|it| limits_for_other_types(it, &from.pricing.types, types));
-            let planned = match for_other_types(promo, &from.pricing.types, types) {
+            let limits =
+                from.view.promo_limits.get(&promo.code).map(|it| limits_for_other_types(it, &from_types, types));
+            let planned = match for_other_types(promo, &from_types, types) {
                 None => Err("type"),
                 Some(_) if matches!(promo.effect, PromoEffect::Amount(_)) && from.currency != to.currency => {
                     Err("currency")
@@ -341,14 +340,24 @@ impl<'a> Comparison<'a> {
         }
     }
 
+    fn compare_access(&mut self) {
+        let [current, new] = [self.to, self.from].map(|it| &it.view.settings);
+        let lacks_codes = new.admits == SaleAudience::Invited && current.admits != SaleAudience::Invited;
+        let gate = Ok((vec![ShowtimeChange::Gate(new.gate())], lacks_codes.then_some("invitations")));
+        self.add_plain(Setting::Access, |it| gate_facts(&it.view.settings.gate()), gate);
+
+        let salt = self.to.view.code_owner.unwrap_or(self.to.record.showtime);
+        let code = new.shared_code().map(|it| SharedCode { fingerprint: invitation_code_id(salt, &it.text), ..it });
+        let facts = |date: &DateSettings| {
+            let Some(code) = date.view.settings.shared_code() else { return Facts::new() };
+            present([("", text(&code.text)), ("uses", code.orders_max.map(Fact::Number))])
+        };
+        self.add_plain(Setting::SharedCode, facts, just(ShowtimeChange::SharedCode(code)));
+    }
+
     fn compare_schedule(&mut self) {
         let from = self.from;
         let to = self.to;
-        let options = &self.from.details.options;
-        let lacks_codes = from.gate.admits == SaleAudience::Invited && to.gate.admits != SaleAudience::Invited;
-        let gate = Ok((vec![ShowtimeChange::Gate(from.gate.clone())], lacks_codes.then_some("invitations")));
-        self.add_plain(Setting::Access, |it| gate_facts(&it.gate), gate);
-
         let mut phases = self.times.phases.clone();
         if to.record.showtime.tour().is_some() {
             for phase in &mut phases {
@@ -356,33 +365,33 @@ impl<'a> Comparison<'a> {
                 phase.rate_per_minute = None;
             }
         }
-        let facts = [phase_facts(to, &to.details.options.phases), phase_facts(from, &phases)];
+        let facts = [phase_facts(to, &to.view.settings.phases), phase_facts(from, &phases)];
         let matched = phases.iter_mut().try_for_each(|it| {
             let prices = it.prices.iter().map(|(&id, &amount)| Ok((self.same_currency().and(self.band(id))?, amount)));
             prices.collect::<Result<_, &'static str>>().map(|prices| it.prices = prices)
         });
         let conflict = self.conflict_after(|times| times.phases.clone_from(&phases));
-        let change = ShowtimeChange::Phases(options.phase_name.clone(), phases);
+        let change = ShowtimeChange::Phases(from.view.settings.phase_name.clone(), phases);
         let has_new_phases = self.add(Setting::Phases, facts, matched.map(|()| (vec![change], conflict)));
 
         let mut windows = self.times.windows.clone();
-        let facts = [window_facts(to, &to.details.options.windows), window_facts(from, &windows)];
+        let facts = [window_facts(to, &to.view.settings.windows), window_facts(from, &windows)];
         let matched = windows.iter_mut().try_for_each(|it| {
             it.categories.iter().map(|&id| self.band(id)).collect::<Result<_, _>>().map(|all| it.categories = all)
         });
         self.add(Setting::Windows, facts, matched.and(just(ShowtimeChange::EntryWindows(windows))));
 
-        let Sale { method, prequeue_at, opens_at, ref beacon, .. } = from.view.sale;
+        let Sale { method, prequeue_at, opens_at, beacon, .. } = from.view.settings.sale();
         if [from, to].iter().all(|it| matches!(it.view.state, QueueState::Scheduled | QueueState::Prequeue)) {
             let patch = SalePatch {
                 method: Some(method),
                 prequeue_at: Some(prequeue_at),
                 opens_at: Some(opens_at),
-                beacon: Some(beacon.clone()),
+                beacon: Some(beacon),
                 ..SalePatch::default()
             };
             let facts = |date: &DateSettings| {
-                let it = &date.view.sale;
+                let it = &date.view.settings;
                 let method = match it.method {
                     Method::Draw => "dates-draw",
                     Method::Fifo => "dates-fifo",
@@ -395,20 +404,20 @@ impl<'a> Comparison<'a> {
                     ("from", it.opens_at.map(Fact::Time)),
                 ])
             };
-            let is_valid = patch.apply(&to.view.sale).validate().is_ok();
+            let is_valid = patch.apply(&to.view.settings.sale()).validate().is_ok();
             let moved = to.timetable().moved(Move::Opening { prequeue_at, opens_at });
             let conflict = self.conflict_after(|times| times.clone_from(&moved));
             let planned = settings(patch, None, None).map(|(mut changes, _)| {
-                if !has_new_phases && moved.phases != to.details.options.phases {
-                    changes.push(ShowtimeChange::Phases(to.details.options.phase_name.clone(), moved.phases));
+                if !has_new_phases && moved.phases != to.view.settings.phases {
+                    changes.push(ShowtimeChange::Phases(to.view.settings.phase_name.clone(), moved.phases));
                 }
                 (changes, conflict)
             });
             self.add_plain(Setting::Opening, facts, if is_valid { planned } else { Err("late") });
         }
         if let Some(end) = self.times.closes_at {
-            let facts = [to.view.sale.closes_at, Some(end)].map(|at| present([("", at.map(Fact::Time))]));
-            let is_ahead = Some(end) > to.view.sale.opens_at.max(Some(self.now));
+            let facts = [to.view.settings.closes_at, Some(end)].map(|at| present([("", at.map(Fact::Time))]));
+            let is_ahead = Some(end) > to.view.settings.opens_at.max(Some(self.now));
             let conflict = self.conflict_after(|times| times.closes_at = Some(end));
             let planned = if is_ahead { Ok((vec![ShowtimeChange::SaleEnd(end)], conflict)) } else { Err("late") };
             self.add(Setting::Closing, facts, planned);
@@ -418,7 +427,12 @@ impl<'a> Comparison<'a> {
     fn compare_terms(&mut self) {
         let from = self.from;
         let to = self.to;
-        let returns = from.returns.zip(self.times.returns_until).map(|(it, until)| ReturnTerms { until, ..it });
+        let returns = from
+            .view
+            .settings
+            .return_terms()
+            .zip(self.times.returns_until)
+            .map(|(it, until)| ReturnTerms { until, ..it });
         let facts = |it: ReturnTerms| {
             present([
                 ("until", Some(Fact::Time(it.until))),
@@ -427,18 +441,27 @@ impl<'a> Comparison<'a> {
         };
         self.add(
             Setting::Returns,
-            [to.returns, returns].map(|it| it.map(facts).unwrap_or_default()),
+            [to.view.settings.return_terms(), returns].map(|it| it.map(facts).unwrap_or_default()),
             just(returns.map_or(ShowtimeChange::NoReturns, ShowtimeChange::ReturnTerms)),
         );
 
-        let transfers = from.transfers.zip(self.times.transfers_until).map(|(it, until)| TransferTerms { until, ..it });
+        let transfers = from
+            .view
+            .settings
+            .transfer_terms()
+            .zip(self.times.transfers_until)
+            .map(|(it, until)| TransferTerms { until, ..it });
         let facts = |it: TransferTerms| vec![("days", Fact::Number(it.days)), ("until", Fact::Time(it.until))];
         let change = transfers.map_or(ShowtimeChange::NoTransfers, ShowtimeChange::TransferTerms);
         let planned = if transfers.is_some() { self.same_currency().and(just(change)) } else { just(change) };
-        self.add(Setting::Transfers, [to.transfers, transfers].map(|it| it.map(facts).unwrap_or_default()), planned);
+        self.add(
+            Setting::Transfers,
+            [to.view.settings.transfer_terms(), transfers].map(|it| it.map(facts).unwrap_or_default()),
+            planned,
+        );
 
         // The terms come first, because switching the waitlist on can make offers at once.
-        if let Some(terms) = from.offers {
+        if let Some(terms) = from.view.settings.waitlist_terms() {
             let facts = |it: WaitlistTerms| {
                 present([
                     ("", Some(Fact::Span(it.offer_ttl))),
@@ -447,45 +470,51 @@ impl<'a> Comparison<'a> {
             };
             self.add(
                 Setting::Offers,
-                [to.offers.map(facts).unwrap_or_default(), facts(terms)],
+                [to.view.settings.waitlist_terms().map(facts).unwrap_or_default(), facts(terms)],
                 just(ShowtimeChange::WaitlistTerms(terms)),
             );
         }
-        let patch = SalePatch { waitlist: Some(from.view.sale.waitlist), ..SalePatch::default() };
+        let patch = SalePatch { waitlist: Some(from.view.settings.waitlist), ..SalePatch::default() };
         self.add_plain(
             Setting::Waitlist,
-            |it| vec![("", Fact::Flag(it.view.sale.waitlist))],
+            |it| vec![("", Fact::Flag(it.view.settings.waitlist))],
             settings(patch, None, None),
         );
 
-        let message = from.view.message.clone().map_or(ShowtimeChange::NoQueueMessage, ShowtimeChange::QueueMessage);
-        self.add_plain(Setting::Message, |it| present([("", it.view.message.clone().map(Fact::Text))]), just(message));
+        let message =
+            from.view.settings.message.clone().map_or(ShowtimeChange::NoQueueMessage, ShowtimeChange::QueueMessage);
+        self.add_plain(
+            Setting::Message,
+            |it| present([("", it.view.settings.message.clone().map(Fact::Text))]),
+            just(message),
+        );
         let facts = |it: &DateSettings| {
-            it.details
-                .own_tax
+            it.view
+                .settings
+                .own_tax()
                 .iter()
                 .flat_map(|(rate, note)| {
                     present([("tax", text(&TaxPercent::from(*rate).to_string())), ("", text(note))])
                 })
                 .collect()
         };
-        self.add_plain(Setting::Tax, facts, just(ShowtimeChange::OwnTaxRate(from.details.own_tax.clone())));
+        self.add_plain(Setting::Tax, facts, just(ShowtimeChange::OwnTaxRate(from.view.settings.own_tax())));
     }
 
     fn compare_pass_terms(&mut self) {
-        let terms = self.from.pass_terms;
+        let [current, terms] = [self.to, self.from].map(|it| it.view.settings.pass_terms());
         let has_sold = self.to.view.availability.iter().any(|counts| counts.sold > 0);
-        let is_refused = has_sold && terms.stricter_than(&self.to.pass_terms).is_some();
+        let is_refused = has_sold && terms.stricter_than(&current).is_some();
         let planned = if is_refused { Err("ordered") } else { just(ShowtimeChange::PassTerms(terms)) };
-        self.add(Setting::Resale, [self.to.pass_terms, terms].map(pass_facts), planned);
+        self.add(Setting::Resale, [current, terms].map(pass_facts), planned);
     }
 
     fn compare_limits(&mut self) {
         let from = self.from;
-        let sale = &self.from.view.sale;
+        let sale = &from.view.settings.sale();
         let unchanged = SalePatch::default;
         let mut add = |setting, facts: fn(&Sale) -> Facts, patch| {
-            self.add(setting, [&self.to.view.sale, sale].map(facts), settings(patch, None, None));
+            self.add(setting, [&self.to.view.settings.sale(), sale].map(facts), settings(patch, None, None));
         };
         add(
             Setting::Limits,
@@ -538,16 +567,16 @@ impl<'a> Comparison<'a> {
             SalePatch { prevent_orphans: Some(sale.prevent_orphans), ..unchanged() },
         );
 
-        let planned = if from.counts_addresses {
+        let planned = if from.view.settings.counts_addresses {
             just(ShowtimeChange::LimitByAddress)
         } else {
             settings(unchanged(), None, Some(false))
         };
-        self.add_plain(Setting::Addresses, |it| vec![("", Fact::Flag(it.counts_addresses))], planned);
+        self.add_plain(Setting::Addresses, |it| vec![("", Fact::Flag(it.view.settings.counts_addresses))], planned);
         self.add_plain(
             Setting::Accessible,
-            |it| present([("hours", it.accessible_hours.map(Fact::Number))]),
-            settings(unchanged(), Some(from.accessible_hours), None),
+            |it| present([("hours", it.view.settings.accessible_hours.map(Fact::Number))]),
+            settings(unchanged(), Some(from.view.settings.accessible_hours), None),
         );
     }
 
@@ -581,11 +610,11 @@ impl<'a> Comparison<'a> {
                 changes if changes.is_empty() => Err("taken"),
                 changes => Ok((changes, (!taken.is_empty()).then_some("taken"))),
             };
-            let facts = [current, &new]
-                .map(|it| present([("", (!it.is_empty()).then(|| Fact::Seats(it.iter().copied().collect())))]));
+            let facts = [current, &new].map(|seats| hold_facts(seats, channel.is_some()));
             self.add_item(Setting::Hold, reason, facts, planned);
         }
-        let areas = from.areas.iter().zip(&to.areas).zip(&to.seats.areas).zip(&to.layout.map.areas);
+        let [from_areas, to_areas] = [from, to].map(|it| it.view.settings.area_sizes());
+        let areas = from_areas.iter().zip(&to_areas).zip(&to.seats.areas).zip(&to.layout.map.areas);
         for ((((&new, &current), counts), area), id) in areas.zip((0..).map(AreaId)) {
             let planned = match counts.held + counts.sold {
                 _ if from.has_replaced_sales || to.has_replaced_sales => Err("replaced"),

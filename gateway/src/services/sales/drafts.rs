@@ -4,13 +4,17 @@
 //! A showtime keeps its draft's id unless it gets a dedicated group, or that of a sale that it replaces. The directory stores the
 //! [`Outline`] as opaque text.
 
+use super::copied_times::Anchors;
+use super::date_settings::DateSettings;
 use super::draft_outline::{AccessibleHours, DATES_MAX, Outline, PublishBlocker};
 use super::draw_secret::generate_draw_secret;
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
 use super::provisioning::{SchedulingOptions, prices_in_layout_order};
+use super::replacement::Placement;
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
+use super::timetable::Timetable;
 use super::tour_publication::TourChoice;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
@@ -22,6 +26,7 @@ use crate::services::context::jobs::{Publication, TourPlan};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::{Caller, Organiser};
+use jiff::tz::TimeZone;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
@@ -44,6 +49,7 @@ pub(crate) struct Draft {
 }
 
 /// A partial update of a draft. `None` fields are unchanged.
+#[derive(Clone, Default)]
 pub(crate) struct DraftChange {
     /// The details of a new event.
     pub(crate) event: Option<EventDetails>,
@@ -86,6 +92,7 @@ struct CopySource {
     event: Option<EventId>,
     outline: Outline,
     first_date: Option<Timestamp>,
+    anchors: Option<Anchors>,
 }
 
 impl SalesService {
@@ -136,7 +143,9 @@ impl SalesService {
             outline.set_venue(venue, &layout);
         }
         outline.crowd = change.crowd.with_fallback(outline.crowd);
-        outline.change_sale(change.sale)
+        outline.change_sale(change.sale)?;
+        outline.move_copied_times(self.ctx.clock.now());
+        Ok(())
     }
 
     /// An organisation's drafts, most recently changed first.
@@ -185,7 +194,9 @@ impl SalesService {
             let reason = format!("got {} dates, expected at most {DATES_MAX}", outline.dates.len());
             return Err(out_of_bounds("startsAt", reason));
         }
-        let plan = serde_json::to_string(outline).map_err(ServiceError::internal)?;
+        let mut outline = outline.clone();
+        outline.move_copied_times(self.ctx.clock.now());
+        let plan = serde_json::to_string(&outline).map_err(ServiceError::internal)?;
         // The outline is written as a whole, so it must be based on the stored version.
         let (draft, expected_version) = known.unzip();
         let put = PutDraft { by: organiser.user, organisation, draft, expected_version, event, plan };
@@ -252,10 +263,19 @@ impl SalesService {
             return Err(ServiceError::OpeningPassed(at));
         }
         self.check_overlap_resolution(caller, options.overlaps.as_ref(), (venue, &outline.dates)).await?;
-        let date = |&starts_at: &Timestamp| PlannedDate {
-            starts_at,
-            sale: outline.sale_for_date(starts_at),
-            draw_secret: generate_draw_secret(&self.ctx),
+        let placement = Placement {
+            existing_tour: tour,
+            is_new_tour: options.tour.plan().is_some(),
+            is_hot: outline.crowd.is_hot(),
+            has_shared_code: options.shared_code.is_some(),
+        };
+        let replaced = self.read_replaced_sales(caller, options.overlaps.as_ref(), &outline.dates, &placement).await?;
+        let date = |&starts_at: &Timestamp| {
+            let mut sale = outline.sale_for_date(starts_at);
+            if outline.original.is_none() {
+                replaced.fill_draft(starts_at, &mut sale);
+            }
+            PlannedDate { starts_at, sale, draw_secret: generate_draw_secret(&self.ctx) }
         };
         let publish = PublishDraft {
             by: organiser.user,
@@ -268,8 +288,13 @@ impl SalesService {
             dates: outline.dates.iter().map(date).collect(),
         };
         let accessible = outline.accessible.map(|accessible| accessible.hours);
+        let accessible = accessible.or(replaced.all().next().map(|it| it.view.settings.accessible_hours));
         let named = options.overlaps.as_ref();
         let original = outline.original;
+        let sale_shift = match original {
+            Some(id) => Anchors::of(&DateSettings::read(&self.ctx, id).await?.first_timetable()).shift_to(outline),
+            None => None,
+        };
         let ticket_types = outline.resolve_ticket_types(Some(&*layout))?;
         let offers_transfers = options.offers_transfers
             && self.ctx.organisation_profile_field(draft.organisation, "iban").await?.is_some();
@@ -289,6 +314,7 @@ impl SalesService {
             offers_transfers,
             type_limits,
             original,
+            sale_shift,
             is_presale: options.is_presale,
             general_sale_at: options.general_sale_at,
             shared_code: options.shared_code.clone(),
@@ -361,18 +387,22 @@ impl SalesService {
         id: ShowtimeId,
         dates: Vec<Timestamp>,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
-        let CopySource { event, outline, first_date } = match self.get_own_draft(caller, id).await {
+        let CopySource { event, outline, first_date, anchors } = match self.get_own_draft(caller, id).await {
             Err(error) if error.is_not_found() => self.outline_from_showtime(caller, id).await?,
             draft => {
                 let draft = draft?;
                 let first_date = draft.outline.dates.first().copied();
-                CopySource { event: draft.event, outline: draft.outline, first_date }
+                let timetable = |at| Timetable::of_sale(&draft.outline.sale, at, TimeZone::UTC);
+                let anchors = first_date.map(|at| Anchors::of(&timetable(at)));
+                CopySource { event: draft.event, outline: draft.outline, first_date, anchors }
             }
         };
         let mut outline = self.with_venue_time_zone(outline).await?;
         let now = self.ctx.clock.now();
-        // An opening in the past is not copied.
-        if outline.sale.opens_at.is_some_and(|at| at <= now) {
+        if let Some(anchors) = anchors {
+            outline.remember_copied_times(anchors, now);
+        } else if outline.sale.opens_at.is_some_and(|at| at <= now) {
+            // An opening in the past is not copied.
             outline.sale.prequeue_at = None;
             outline.sale.opens_at = None;
             outline.sale.beacon = None;
@@ -391,32 +421,31 @@ impl SalesService {
         self.create_draft(caller, key, event, &outline).await
     }
 
-    /// Reconstructs a showtime's outline. Also returns its event and start time.
+    /// A showtime's outline, with the prices and limits that its sale began with.
     async fn outline_from_showtime(&self, caller: Caller, id: ShowtimeId) -> Result<CopySource, ServiceError> {
-        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let info = &showtime.info;
-        let layout = &showtime.layout;
-        let names = layout.map.categories.iter().map(|category| category.name.clone());
-        let hours = self.accessible_hours(&showtime).await?;
-        let types = self.pricing.type_settings(id).await?;
-        let sale = showtime.status().await?.view.sale.clone();
-        let prices = &showtime.terms().prices;
+        self.ctx.get_own_showtime(caller, id).await?;
+        let original = DateSettings::read(&self.ctx, id).await?;
+        let settings = original.first_settings();
+        let names = original.layout.map.categories.iter().map(|category| category.name.clone());
         let outline = Outline {
-            venue: Some(info.venue),
-            currency: prices.first().map(|price| price.currency),
-            prices: names.zip(prices.iter().copied()).collect(),
-            ticket_types: TicketTypeSpec::list(&types, &layout.map, info.currency)
-                .into_iter()
-                .filter(|it| !it.is_retired)
-                .collect(),
-            sale,
-            ignores_addresses: self.has_declined_email_limit(id).await?,
-            accessible: Some(AccessibleHours { hours }),
+            venue: Some(original.record.venue),
+            currency: Some(original.currency),
+            prices: names.zip(settings.prices.iter().copied()).collect(),
+            ticket_types: original.ticket_types().into_iter().filter(|it| !it.is_retired).collect(),
+            sale: settings.sale(),
+            ignores_addresses: !original.passes_on_address_limit(),
+            accessible: Some(AccessibleHours { hours: settings.accessible_hours }),
             has_pace: true,
             original: Some(id),
             ..Outline::default()
         };
-        Ok(CopySource { event: Some(info.event), outline, first_date: Some(showtime.starts_at()) })
+        let anchors = Some(Anchors::of(&original.first_timetable()));
+        Ok(CopySource {
+            event: Some(original.record.event),
+            outline,
+            first_date: Some(original.record.starts_at),
+            anchors,
+        })
     }
 
     /// Sets the outline's time zone to the venue's, if the venue has one.

@@ -3,7 +3,6 @@
 use super::batches::{run_batch, run_long_change};
 use super::copy_settings::copy_settings;
 use super::current_plan::install_seat_map;
-use super::differences::Wanted;
 use super::relocation::Relocation;
 use super::service::SalesService;
 use super::time_zone::keep_local_times;
@@ -104,10 +103,7 @@ impl SalesService {
                     }
                     Task::Cancel(reason) => self.apply_cancellation(job, id, reason).await,
                     Task::CopySettings(from, _) if *from == id => Ok(()),
-                    Task::CopySettings(from, names) => {
-                        let wanted = Wanted { includes: &|_, name| names.contains(name), is_new: false };
-                        copy_settings(&self.ctx, job, (*from, id), &wanted).await.map(drop)
-                    }
+                    Task::CopySettings(from, names) => copy_settings(&self.ctx, job, (*from, id), names).await,
                     Task::CorrectPlan => install_seat_map(&self.ctx, job, id).await,
                     Task::CorrectTimeZone(from, to) => {
                         keep_local_times(&self.ctx, job, id, [from.as_deref(), Some(to)]).await

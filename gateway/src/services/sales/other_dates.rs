@@ -3,7 +3,7 @@
 use super::batches::{BATCH_LEN, Change, Completion, JOB_DATES_MAX, run_long_change_until};
 use super::copy_settings::fingerprint_values;
 use super::date_settings::{CONCURRENCY, DateSettings};
-use super::differences::{Comparison, Difference, Wanted};
+use super::differences::{Comparison, Difference};
 use super::omitted_dates::OmittedDates;
 use super::runs::RunService;
 use super::settings::Setting;
@@ -94,12 +94,11 @@ impl RunService {
         let read = |id| DateSettings::read_through(&self.ctx, &cluster, id);
         let source = read(id).await?;
         let is_allowed = |setting, _: &str| setting != Setting::Tax || caller.require_scope(Scope::Money).is_ok();
-        let wanted = Wanted { includes: &is_allowed, is_new: false };
         let mut dates = stream::iter(previewed.to_vec()).map(read).buffered(CONCURRENCY);
         let mut all = Vec::new();
         let mut positions = BTreeMap::new();
         while let Some(date) = dates.next().await.transpose()? {
-            for it in Comparison::new(&source, &date, self.ctx.clock.now(), &wanted).differences {
+            for it in Comparison::new(&source, &date, self.ctx.clock.now(), &is_allowed).differences {
                 let index = *positions.entry(it.name.clone()).or_insert_with(|| {
                     all.push(DifferingSetting { name: it.name.clone(), dates: Vec::new() });
                     all.len() - 1

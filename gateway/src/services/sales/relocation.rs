@@ -14,7 +14,7 @@ use super::draw_secret::generate_draw_secret;
 use super::overlap::OverlapResolution;
 use super::provisioning::SchedulingOptions;
 use super::service::SalesService;
-use crate::cache::{Showtime, mark_as_relocated, relocated_from};
+use crate::cache::{Showtime, relocated_from};
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::jobs::{Publication, RelocationIntent, Task, job_number};
@@ -28,7 +28,7 @@ use vestibule_engine::{
     AwaitOpening, CloseUnused, DirectoryCommand, Gate, GetOverlapping, GetSettings, GetShowtime, GetShowtimeRecord,
     GetSuccession, InGroup, Job, JobOption, OpenQueue, OrganisationId, Planned, PutSetting, QueueState, Refusal,
     RemembersRequest, RequestId, ScheduleShowtime, Setting, ShardCommand, ShowtimeId, ShowtimeState, ShowtimeView,
-    UserId,
+    UserId, mark_as_relocated,
 };
 
 /// The prefix of the settings in which releases without jobs stored intents.
@@ -50,6 +50,8 @@ pub(crate) enum RelocationBlocker {
     PlanChanged,
     /// Half of all groups are already reserved.
     NoGroupAvailable,
+    /// The sale has replaced one with tickets or access codes, which count only within their group.
+    HasFormerSales,
 }
 
 impl From<RelocationBlocker> for ServiceError {
@@ -58,6 +60,9 @@ impl From<RelocationBlocker> for ServiceError {
             RelocationBlocker::Live => "buyers have come already, and a live showtime does not move",
             RelocationBlocker::NotSelling => "its sale is paused or closed, or the show has begun",
             RelocationBlocker::PlanChanged => "the plan of its venue has changed since it was put on sale",
+            RelocationBlocker::HasFormerSales => {
+                "it has replaced a sale with tickets or access codes, which count only in the group that they share"
+            }
             RelocationBlocker::NoGroupAvailable => {
                 "half of all groups are already reserved: add more with `vestibule ctl groups`"
             }
@@ -248,7 +253,7 @@ impl<'a> Relocation<'a> {
             sale,
             draw_secret: mark_as_relocated(generate_draw_secret(&sales.ctx), old.id()),
         });
-        let accessible = Some(sales.accessible_hours(old).await?);
+        let accessible = Some(sales.ctx.read_settings(old.id()).await?.settings.accessible_hours);
         let how = SchedulingOptions {
             accessible,
             overlaps: Some(&named),

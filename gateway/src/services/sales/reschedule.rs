@@ -188,7 +188,7 @@ impl Deadlines {
         let current = Timetable { starts_at: before, ..date.timetable() };
         let moved = date.rescheduled(&current, after, self.ctx.clock.now());
         let closes_at = moved.closes_at.filter(|end| Some(*end) != current.closes_at);
-        Ok(closes_at.map(ShowtimeChange::SaleEnd).into_iter().chain(date.changes_to(moved)).collect())
+        Ok(closes_at.map(ShowtimeChange::SaleEnd).into_iter().chain(date.changes_to(moved)?).collect())
     }
 
     /// A scanner key that outlasted the old start also outlasts the new one.

@@ -89,7 +89,7 @@ pub(super) async fn keep_local_times(
     let mut patch = Box::<SalePatch>::default();
     let changed = |before, after| (before != after).then_some(after);
     // A draw's beacon round fixes the instant of its opening.
-    if matches!(date.view.state, QueueState::Scheduled | QueueState::Prequeue) && date.view.sale.beacon.is_none() {
+    if matches!(date.view.state, QueueState::Scheduled | QueueState::Prequeue) && date.view.settings.beacon.is_none() {
         patch.prequeue_at = changed(before.prequeue_at, after.prequeue_at);
         patch.opens_at = changed(before.opens_at, after.opens_at);
     }
@@ -101,9 +101,9 @@ pub(super) async fn keep_local_times(
         accessible_hours: None,
         counts_addresses: None,
     }));
-    changes.extend(date.changes_to(after));
+    changes.extend(date.changes_to(after)?);
     for PromoCodeView { promo, .. } in date.codes.iter().filter(|it| it.promo.until > Some(now)) {
-        let limits = date.details.promo_limits.get(&promo.code).cloned().unwrap_or_default();
+        let limits = date.view.promo_limits.get(&promo.code).cloned().unwrap_or_default();
         changes.push(ShowtimeChange::LimitedPromoCode(
             PromoCode { until: promo.until.map(|at| same_local_time(at, zones).unwrap_or(at)), ..promo.clone() },
             limits,

@@ -1,11 +1,12 @@
 //! All times of one performance. [`Timetable::conflicts`] checks them and [`Timetable::moved`] moves them, for editing,
 //! rescheduling, copying, replacing and applying settings to other dates alike. Both are pure.
 
-use super::settings::{Anchor, Setting};
 use crate::common::running_time::{self, RunningTime};
 use crate::common::time_zones;
 use jiff::tz::TimeZone;
-use vestibule_engine::{EntryWindow, Millis, SalePhase, Timestamp, TypeSettings};
+use vestibule_engine::{
+    EntryWindow, Millis, PromoCode, PromoCodeView, Sale, SalePhase, ShowtimeSettings, Timestamp, TypeSettings,
+};
 use vestibule_notifications::entry_days::days_moved;
 
 /// An entry day may end this long before the start, such as a day for collecting wristbands.
@@ -20,6 +21,8 @@ pub(crate) struct Timetable {
     /// The upcoming phases, earliest first.
     pub(crate) phases: Vec<SalePhase>,
     pub(crate) types: Vec<TypeSettings>,
+    /// Empty unless [`Self::with_promo_codes`] has added them.
+    pub(crate) promo_ends: Vec<PromoEnd>,
     pub(crate) closes_at: Option<Timestamp>,
     pub(crate) starts_at: Timestamp,
     pub(crate) running_time: Option<RunningTime>,
@@ -29,13 +32,27 @@ pub(crate) struct Timetable {
     pub(crate) returns_until: Option<Timestamp>,
 }
 
-/// One time of a timetable. Phases, types and entry days are counted from 0.
+/// When a promo code ends.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct PromoEnd {
+    pub(crate) code: String,
+    pub(crate) at: Timestamp,
+}
+
+impl PromoEnd {
+    pub(super) fn of(promo: &PromoCode) -> Option<Self> {
+        Some(Self { code: promo.code.clone(), at: promo.until? })
+    }
+}
+
+/// One time of a timetable. Phases, types, promo codes and entry days are counted from 0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Slot {
     Prequeue,
     Opening,
     Phase(usize),
     TypeEnd(usize),
+    PromoEnd(usize),
     Transfers,
     Returns,
     Closing,
@@ -46,17 +63,17 @@ pub(crate) enum Slot {
 }
 
 impl Slot {
-    /// `None` for the performance's own start and end.
-    pub(super) const fn setting(self) -> Option<Setting> {
+    /// Whether the time keeps its distance from the start, in local time. The others belong to the sale, and stay.
+    const fn follows_start(self) -> bool {
         match self {
-            Self::Prequeue | Self::Opening => Some(Setting::Opening),
-            Self::Phase(_) => Some(Setting::Phases),
-            Self::TypeEnd(_) => Some(Setting::Type),
-            Self::Transfers => Some(Setting::Transfers),
-            Self::Returns => Some(Setting::Returns),
-            Self::Closing => Some(Setting::Closing),
-            Self::DayFrom(_) | Self::DayUntil(_) => Some(Setting::Windows),
-            Self::Start | Self::End => None,
+            Self::Prequeue | Self::Opening | Self::Phase(_) | Self::TypeEnd(_) | Self::PromoEnd(_) => false,
+            Self::Transfers
+            | Self::Returns
+            | Self::Closing
+            | Self::Start
+            | Self::DayFrom(_)
+            | Self::DayUntil(_)
+            | Self::End => true,
         }
     }
 }
@@ -88,21 +105,28 @@ pub(crate) enum Move<'a> {
 }
 
 impl Timetable {
-    /// A timetable with only the start and the times of the sale.
-    pub(crate) fn of_sale(sale: &vestibule_engine::Sale, starts_at: Timestamp, zone: TimeZone) -> Self {
+    /// The timetable of a published date, without the running time, which belongs to the event.
+    pub(crate) fn of_settings(settings: &ShowtimeSettings, starts_at: Timestamp, zone: TimeZone) -> Self {
         Self {
-            zone,
-            prequeue_at: sale.prequeue_at,
-            opens_at: sale.opens_at,
-            phases: Vec::new(),
-            types: Vec::new(),
-            closes_at: sale.closes_at,
-            starts_at,
-            running_time: None,
-            windows: Vec::new(),
-            transfers_until: None,
-            returns_until: None,
+            phases: settings.phases.clone(),
+            types: settings.types.clone(),
+            windows: settings.windows.clone(),
+            transfers_until: settings.transfers_until,
+            returns_until: settings.returns_until,
+            ..Self::of_sale(&settings.sale(), starts_at, zone)
         }
+    }
+
+    /// The timetable of a draft's date, with only the start and the times of the sale.
+    pub(crate) fn of_sale(sale: &Sale, starts_at: Timestamp, zone: TimeZone) -> Self {
+        let Sale { prequeue_at, opens_at, closes_at, .. } = *sale;
+        Self { prequeue_at, opens_at, closes_at, ..Self::new(starts_at, zone) }
+    }
+
+    /// Adds the ends of the promo codes that have not ended yet.
+    pub(crate) fn with_promo_codes(mut self, codes: &[PromoCodeView], now: Timestamp) -> Self {
+        self.promo_ends = codes.iter().filter_map(|it| PromoEnd::of(&it.promo)).filter(|it| it.at > now).collect();
+        self
     }
 
     /// A timetable that has only a start.
@@ -113,6 +137,7 @@ impl Timetable {
             opens_at: None,
             phases: Vec::new(),
             types: Vec::new(),
+            promo_ends: Vec::new(),
             closes_at: None,
             starts_at,
             running_time: None,
@@ -131,6 +156,7 @@ impl Timetable {
         for (index, it) in self.types.iter_mut().enumerate().filter(|(_, it)| !it.ticket_type.is_retired) {
             all.extend(it.limits.until.as_mut().map(|at| (Slot::TypeEnd(index), at)));
         }
+        all.extend(self.promo_ends.iter_mut().enumerate().map(|(index, it)| (Slot::PromoEnd(index), &mut it.at)));
         all.extend(self.transfers_until.as_mut().map(|at| (Slot::Transfers, at)));
         all.extend(self.returns_until.as_mut().map(|at| (Slot::Returns, at)));
         all.extend(self.closes_at.as_mut().map(|at| (Slot::Closing, at)));
@@ -157,17 +183,18 @@ impl Timetable {
         let opens_at = self.opens_at.filter(|at| *at > now);
         let misfit_of = |slot: Slot, at: Timestamp| {
             let is_early = opens_at.is_some_and(|opens_at| at <= opens_at);
-            let is_late = match slot {
-                Slot::Phase(_) => self.closes_at.is_some_and(|end| at >= end),
-                // A concession may outlast the online sale, for the box office.
-                Slot::TypeEnd(index) => self.types[index].is_tier() && self.closes_at.is_some_and(|end| at > end),
-                _ => false,
-            };
             match slot {
-                Slot::Phase(_) | Slot::TypeEnd(_) | Slot::Transfers | Slot::Returns | Slot::Closing if is_early => {
+                Slot::Phase(_)
+                | Slot::TypeEnd(_)
+                | Slot::PromoEnd(_)
+                | Slot::Transfers
+                | Slot::Returns
+                | Slot::Closing
+                    if is_early =>
+                {
                     Some(Misfit::BeforeOpening)
                 }
-                _ if is_late => Some(Misfit::AfterClosing),
+                Slot::Phase(_) if self.closes_at.is_some_and(|end| at >= end) => Some(Misfit::AfterClosing),
                 Slot::DayFrom(_) if at >= self.ends_at() => Some(Misfit::OutsidePerformance),
                 Slot::DayUntil(_) if at + EARLY_ENTRY_MAX <= self.starts_at => Some(Misfit::OutsidePerformance),
                 _ => None,
@@ -186,7 +213,7 @@ impl Timetable {
             Move::Start(starts_at, zone) => {
                 moved.zone = zone.clone();
                 for (slot, at) in moved.times_mut() {
-                    if slot.setting().is_none_or(|it| it.handling().anchor == Anchor::Start) {
+                    if slot.follows_start() {
                         *at = self.follow_start(*at, starts_at, zone).unwrap_or(*at);
                     }
                 }

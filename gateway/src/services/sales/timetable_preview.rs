@@ -1,23 +1,30 @@
 //! What a change would do to a timetable: the times before and after, and those that no longer fit.
 
+use super::copied_times::Anchors;
 use super::date_settings::DateSettings;
 use super::draft_outline::Outline;
+use super::exclusions::Exclusion;
+use super::inheritance::{Inherited, Origin, Target, add_replaced_types, plain_types};
 use super::runs::RunService;
-use super::timetable::{Conflict, Misfit, Move, Slot, Timetable};
+use super::timetable::{Conflict, Misfit, Move, PromoEnd, Slot, Timetable};
 use crate::common::error::ServiceError;
 use crate::common::running_time::RunningTime;
 use crate::common::time_zones;
 use crate::services::context::Context;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::Caller;
+use std::collections::BTreeSet;
 use vestibule_api::convert::time::time_text;
-use vestibule_engine::{QueueState, SaleAudience, SalePatch, SalePhase, ShowtimeId, Timestamp};
+use vestibule_engine::{Millis, QueueState, SaleAudience, SalePatch, SalePhase, ShowtimeId, Timestamp};
+
+/// A sale can have a thousand promo codes.
+const PROMO_ROWS_MAX: usize = 20;
 
 /// A time that changes, or that does not fit.
 #[derive(Debug, Clone)]
 pub(crate) struct PreviewRow {
     pub(crate) slot: Slot,
-    /// The name of the phase or ticket type.
+    /// The name of the phase, ticket type or promo code.
     pub(crate) name: String,
     pub(crate) before: Option<Timestamp>,
     pub(crate) after: Timestamp,
@@ -45,6 +52,12 @@ impl Preview {
                 rows.push(PreviewRow { slot, name: name.to_owned(), before: former, after: at, misfit });
             }
         }
+        let mut promo_rows = 0;
+        rows.retain(|it| {
+            let is_promo = matches!(it.slot, Slot::PromoEnd(_));
+            promo_rows += usize::from(is_promo);
+            !is_promo || promo_rows <= PROMO_ROWS_MAX
+        });
         // The start comes first, because the other times follow it.
         rows.sort_by_key(|it| it.slot != Slot::Start);
         Self { rows }
@@ -64,6 +77,7 @@ impl Timetable {
         match slot {
             Slot::Phase(index) => &self.phases[index].name,
             Slot::TypeEnd(index) => &self.types[index].ticket_type.name,
+            Slot::PromoEnd(index) => &self.promo_ends[index].code,
             _ => "",
         }
     }
@@ -75,6 +89,7 @@ impl Timetable {
             let subject = match slot {
                 Slot::Phase(index) => format!("the start of upcoming phase {}", index + 1),
                 Slot::TypeEnd(index) => format!("the end of ticket type {}", index + 1),
+                Slot::PromoEnd(_) => "the end of a promo code".to_owned(),
                 Slot::DayFrom(index) | Slot::DayUntil(index) => format!("entry window {}", index + 1),
                 Slot::Transfers => "the last date for bank transfers".to_owned(),
                 Slot::Returns => "the deadline for returns".to_owned(),
@@ -88,7 +103,10 @@ impl Timetable {
             let (_, at) = times.iter().find(|(other, _)| *other == slot)?;
             Some(format!("{subject} ({}) {reason}", time_text(*at)))
         };
-        self.conflicts(now).into_iter().filter_map(describe).collect()
+        let mut conflicts = self.conflicts(now);
+        // One sentence stands for all promo codes, which can be many.
+        conflicts.dedup_by(|one, other| matches!((one.slot, other.slot), (Slot::PromoEnd(_), Slot::PromoEnd(_))));
+        conflicts.into_iter().filter_map(describe).collect()
     }
 }
 
@@ -116,7 +134,7 @@ impl DateSettings {
 
     /// The timetable after the sale's times have been changed.
     pub(super) fn with_patch(&self, before: &Timetable, patch: &SalePatch) -> Timetable {
-        let sale = patch.apply(&self.view.sale);
+        let sale = patch.apply(&self.view.settings.sale());
         let mut after = before.moved(Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at });
         after.closes_at = sale.closes_at;
         after
@@ -155,9 +173,12 @@ pub(super) async fn new_running_time(
 #[derive(Default)]
 pub(crate) struct InheritedTerms {
     pub(crate) times: Preview,
-    /// Whether not everybody may buy.
+    pub(crate) exclusions: Vec<Exclusion>,
+    /// Whether not everybody may buy when the sale opens.
     pub(crate) is_restricted: bool,
     pub(crate) has_phase_prices: bool,
+    /// Whether a sale outside any tour has access codes, which a tour's rounds could not take over.
+    pub(crate) has_own_codes: bool,
 }
 
 impl RunService {
@@ -203,36 +224,80 @@ impl RunService {
         Ok(Preview::new(&before, &after, now))
     }
 
-    /// What a draft's first date gets from `source`, which it copies or replaces.
+    /// What a draft's first date gets from the sale that it would replace, or else from its original.
     pub(crate) async fn preview_draft(
         &self,
         outline: &Outline,
-        source: Option<ShowtimeId>,
+        replaced: Option<ShowtimeId>,
     ) -> Result<InheritedTerms, ServiceError> {
         let outline = self.sales.with_venue_time_zone(outline.clone()).await?;
-        let mut inherited = InheritedTerms::default();
-        let Some(&starts_at) = outline.dates.first() else { return Ok(inherited) };
-        let zone = time_zones::named(outline.zone.as_deref());
-        let mut before = Timetable::new(starts_at, zone.clone());
-        if let Some(source) = source {
-            let (date, timetable) = read_timetable(&self.ctx, source).await?;
-            inherited.is_restricted = date.gate.admits != SaleAudience::Anybody;
-            inherited.has_phase_prices = timetable.phases.iter().any(|it| !it.prices.is_empty());
-            before = timetable;
-        }
-        let sale = outline.sale_for_date(starts_at);
-        let opening = Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at };
-        let mut after = before.moved(Move::Start(starts_at, &zone)).moved(opening);
-        after.closes_at = sale.closes_at;
+        let mut terms = InheritedTerms::default();
         let layout = self.sales.draft_layout(&outline).await?;
+        let (Some(&starts_at), Some(venue), Some(layout)) = (outline.dates.first(), outline.venue, layout) else {
+            return Ok(terms);
+        };
+        let now = self.ctx.clock.now();
+        let zone = time_zones::named(outline.zone.as_deref());
+        let sale = outline.sale_for_date(starts_at);
         // The review lists invalid types by itself.
-        let types = outline.resolve_ticket_types(layout.as_deref()).unwrap_or_default();
-        after.types = outline.ticket_types.iter().zip(types).map(|(spec, it)| spec.settings(it)).collect();
+        let resolved = outline.resolve_ticket_types(Some(&layout)).unwrap_or_default();
+        let mut types: Vec<_> = outline.ticket_types.iter().zip(resolved).map(|(spec, it)| spec.settings(it)).collect();
+        let mut before = Timetable::new(starts_at, zone.clone());
+        let mut after = before.clone();
+        // A sale without an on-sale time opens no earlier than now.
+        let opens_at = sale.opens_at.unwrap_or_default().max(now + Millis(1));
 
-        let mut preview = Preview::new(&before, &after, self.ctx.clock.now());
+        if let Some(id) = replaced.or(outline.original) {
+            let (source, current) = read_timetable(&self.ctx, id).await?;
+            let mut origin = Origin::Replaced;
+            if replaced.is_some() {
+                add_replaced_types(&mut types, &source, outline.price_currency());
+            } else {
+                origin = Origin::Original(Anchors::of(&source.first_timetable()).shift_to(&outline));
+            }
+            let prices =
+                outline.prices.iter().filter_map(|(name, &price)| Some((layout.map.category_id(name)?, price)));
+            let target = Target {
+                plan: (venue, layout.seat_map_version),
+                map: &layout.map,
+                zone: &zone,
+                starts_at,
+                sale: &sale,
+                prices: prices.collect(),
+                types: &plain_types(&types),
+                is_in_tour: id.tour().is_some(),
+            };
+            let inherited = Inherited::new(&source, origin, &target, now);
+            let settings = &inherited.settings;
+            let begun = settings.phases.iter().filter(|it| it.starts_at <= opens_at);
+            let gate = begun.filter_map(|it| it.gate.clone()).next_back().unwrap_or_else(|| settings.gate());
+            terms.is_restricted = !target.is_in_tour && gate.admits != SaleAudience::Anybody;
+            terms.has_phase_prices = settings.phases.iter().any(|it| !it.prices.is_empty());
+            terms.has_own_codes = id.tour().is_none() && source.has_access_codes();
+
+            before = Timetable::of_settings(&source.settings_for(origin), current.starts_at, current.zone);
+            after = Timetable::of_settings(settings, starts_at, zone.clone());
+            after.running_time = current.running_time;
+            after.promo_ends = inherited.promo_ends();
+            if replaced.is_some() {
+                after.promo_ends.retain(|it| it.at > now);
+            }
+            let kept: BTreeSet<_> = after.promo_ends.iter().map(|it| &it.code).collect();
+            let former_ends = source.codes.iter().filter_map(|it| PromoEnd::of(&it.promo));
+            before.promo_ends = former_ends.filter(|it| kept.contains(&it.code)).collect();
+            if inherited.exclusions.contains(&Exclusion::Amounts) {
+                after.transfers_until = None;
+            }
+            terms.exclusions = inherited.exclusions;
+        }
+        after.types = types;
+        after.opens_at = Some(opens_at);
+        after.closes_at = sale.closes_at;
+
+        let mut preview = Preview::new(&before, &after, now);
         let has_field = |slot| matches!(slot, Slot::Prequeue | Slot::Opening | Slot::Closing | Slot::Start | Slot::End);
         preview.rows.retain(|it| !has_field(it.slot) && (it.before.is_some() || it.misfit.is_some()));
-        inherited.times = preview;
-        Ok(inherited)
+        terms.times = preview;
+        Ok(terms)
     }
 }

@@ -73,7 +73,9 @@ async fn new_date_gets_every_setting() {
     let it = open().await;
     change_many_settings(&it).await;
     let second = add_date(&it, "2026-12-26T19:30:00Z").await;
-    assert_eq!(it.get("~/differences").await["items"], json!([]));
+    // The phase has moved with the date.
+    let differences = lines(&it.get("~/differences").await["items"], &["/setting", "/current"]);
+    assert_eq!(differences, ["phases from: 2026-12-03T09:00:00Z, General"]);
     assert_eq!(it.get(&format!("{second}/entry")).await["admits"], "invited");
 }
 

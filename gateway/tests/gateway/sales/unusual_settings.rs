@@ -8,7 +8,7 @@ use serde_json::json;
 use std::collections::BTreeSet;
 
 const ALL: &str = "access accessible addresses admission area closing code gaps hold limits message offers opening phases \
-    price returns tax timers transfers type waitlist windows";
+    price returns shared-code tax timers transfers type waitlist windows";
 
 /// A date that is not on sale yet, after another such date with the usual settings. Returns the path of the other one.
 async fn unusual_date() -> (Performance, String) {
@@ -37,6 +37,7 @@ async fn unusual_date() -> (Performance, String) {
         ("POST ~/ticket-types", json!({"version": 0, "items": types})),
         ("POST ~/promo-codes", json!({"code": "FRIENDS", "percentOff": 50, "maxTickets": 2})),
         ("PATCH ~/entry", json!({"admits": "confirmed"})),
+        ("PATCH ~/shared-code", json!({"code": "MEMBERS", "maxOrders": 3})),
         ("POST ~/phases", json!({"upcoming": [{"name": "General", "startsAt": "2026-12-05T09:00:00Z"}]})),
         ("POST ~/entry-windows", json!({"items": windows})),
         ("PATCH ~/returns", json!({"until": "2026-12-20T00:00:00Z"})),
@@ -65,12 +66,13 @@ async fn differing(it: &Performance, path: &str) -> String {
 async fn unopened_copy(it: &Performance) -> String {
     let draft = it.ok("POST ~/copy", json!({"startsAt": "2026-12-30T19:30:00Z"})).await;
     let path = format!("/showtimes/{}", text(&draft["showtimeId"]));
+    it.ok(&format!("PATCH {path}/sale"), json!({"opensAt": "2026-12-02T09:00:00Z"})).await;
     it.ok(&format!("POST {path}/publish"), json!({})).await;
     path
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_setting_is_copied_applied_moved_and_inherited_as_declared() {
+async fn every_setting_is_copied_applied_moved_and_inherited() {
     let (mut it, usual) = unusual_date().await;
     assert_eq!(differing(&it, &usual).await, ALL);
 
@@ -87,12 +89,8 @@ async fn every_setting_is_copied_applied_moved_and_inherited_as_declared() {
     assert_eq!(differing(&it, &copy).await, "", "after a move");
     assert_eq!(it.get("~/returns").await["until"], "2027-01-03T00:30:00Z");
 
-    // The request of a replacement has its prices and the settings of its sale, and the rest has defaults.
-    assert_eq!(it.get("~/waitlist").await["offerSeconds"], 4_321);
+    // The request of a replacement has its own prices, method and opening.
     it.replace().await;
-    assert_ne!(it.get("~/waitlist").await["offerSeconds"], 4_321);
-    let own =
-        "accessible addresses admission closing gaps limits message opening price returns timers transfers waitlist";
-    assert_eq!(differing(&it, &copy).await, own, "in a replacement");
+    assert_eq!(differing(&it, &copy).await, "opening price", "in a replacement");
     it.world.cluster.audit();
 }
