@@ -74,7 +74,8 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, minimum = 1, maximum = 86400)]
     pub hold_seconds: Option<u64>,
-    /// The maximum lifetime of a hold, including extensions. At least `holdSeconds`. Default 900.
+    /// The maximum lifetime of a hold, including extensions. At least `holdSeconds`. A new sale's default is eleven times
+    /// `holdSeconds`, up to a day.
     #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, minimum = 1, maximum = 86400)]
     pub hold_total_seconds: Option<u64>,
@@ -82,7 +83,7 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, minimum = 1, maximum = 604800)]
     pub payment_seconds: Option<u64>,
-    /// The maximum number of seats in one hold. Default 6.
+    /// The maximum number of seats in one hold. A new sale's default is 6, or a higher `maxSeatsPerBuyer` up to 100.
     #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, minimum = 1, maximum = 100)]
     pub max_seats_per_hold: Option<u32>,

@@ -9,7 +9,7 @@ use crate::http::problem::Problem;
 use crate::http::responses::{ApiResult, json, no_content, replayed};
 use crate::services::{
     AppState, Draft, DraftChange, ExpectedDemand, Outline, OverlapResolution, PublishBlocker, SaleChange, WeeklyRule,
-    WriteResult,
+    WriteResult, default_sale,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -62,7 +62,7 @@ pub(super) async fn create(
     input: DraftInput,
 ) -> ApiResult<MadeShowtime> {
     let (change, event) = parse_input(input)?;
-    let mut outline = Outline { has_pace: true, ..Outline::default() };
+    let mut outline = Outline { sale: default_sale(), has_pace: true, ..Outline::default() };
     app.sales.apply_draft_change(caller, &mut outline, change).await?;
     let written = app.sales.create_draft(caller, &key, event, &outline).await?;
     Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
@@ -78,10 +78,8 @@ pub(super) async fn change(
     Body(input): Body<DraftInput>,
 ) -> ApiResult<DraftBody> {
     let (change, event) = parse_input(input)?;
-    let mut draft = app.sales.get_unpublished_draft(caller, id).await?;
-    app.sales.apply_draft_change(caller, &mut draft.outline, change).await?;
-    draft.event = event.or(draft.event);
-    let written = save(&app, caller, &key, &headers, draft).await?;
+    let draft = app.sales.get_unpublished_draft(caller, id).await?;
+    let written = save(&app, caller, &key, &headers, &draft, event, change).await?;
     Ok(replayed(draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await?, written.replayed))
 }
 
@@ -112,16 +110,18 @@ fn parse_weekdays(field: &'static str, numbers: &[u8]) -> Result<Vec<Weekday>, P
     days.ok_or_else(|| out_of_bounds(field, "expected days from 1 for Monday to 7 for Sunday").into())
 }
 
-/// Saves changes. If the draft was changed by somebody else meanwhile, the response shows it as it is now.
+/// Saves a change. If `If-Match` refuses it, the response shows the draft as it is now.
 async fn save(
     app: &AppState,
     caller: Caller,
     key: &IdempotencyKey,
     headers: &HeaderMap,
-    mut draft: Draft,
+    draft: &Draft,
+    event: Option<EventId>,
+    change: DraftChange,
 ) -> Result<WriteResult<ShowtimeId>, Problem> {
-    draft.version = expected_version(headers, draft.version)?.unwrap_or(draft.version);
-    match app.sales.save_draft(caller, key, &draft).await {
+    let expected = expected_version(headers, draft.version)?;
+    match app.sales.change_draft(caller, key, draft.id, expected, event, change).await {
         Err(error) if error.code() == Code::VersionMismatch => {
             let now = app.sales.get_own_draft(caller, draft.id).await?;
             Err(Problem::from(error)
@@ -137,13 +137,13 @@ pub(super) async fn update_sale(
     caller: Caller,
     key: IdempotencyKey,
     headers: &HeaderMap,
-    mut draft: Draft,
+    draft: Draft,
     change: SaleChange,
 ) -> ApiResult<SaleBody> {
-    draft.outline.change_sale(change)?;
-    let body = json(StatusCode::OK, &sale_body(&draft.outline))?;
-    let written = save(app, caller, &key, headers, draft).await?;
-    Ok(replayed(body, written.replayed))
+    let change = DraftChange { sale: change, ..DraftChange::default() };
+    let written = save(app, caller, &key, headers, &draft, None, change).await?;
+    let outline = app.sales.get_own_draft(caller, draft.id).await?.outline;
+    Ok(replayed(json(StatusCode::OK, &sale_body(&outline))?, written.replayed))
 }
 
 /// Parses the ids of the overlapping showtimes listed in `alongside` and `replaces`.

@@ -4,8 +4,8 @@ use super::sample::AnyPage;
 use super::{DAY, HOUR, OPENING, SATURDAY, euros, moment};
 use std::collections::BTreeMap;
 use vestibule_web::views::{
-    ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
-    PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,
+    ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, PlannedTypeRow, Planner,
+    PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedType, ScheduleStep, ShowStep,
     ShowtimeListPage, VenueChoice, VenuePart, VenueStep,
 };
 
@@ -17,7 +17,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
     let mut step = |name: &str, now: PlanStep, wrong: BTreeMap<String, PlannerFieldError>| {
         let draft = (name != "new").then(|| "showtime_21".to_owned());
         let saved_at = draft.as_ref().map(|_| moment(OPENING - DAY));
-        let seen = draft.as_ref().map(|_| "7 title:0123abcd".to_owned()).unwrap_or_default();
+        let version = draft.as_ref().map(|_| 7);
         add(
             &format!("plan-{name}"),
             Box::new(Planner {
@@ -25,8 +25,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
                 saved_at,
                 wrong,
                 now,
-                seen,
-                conflicts: None,
+                version,
                 wants_dedicated_group: false,
                 submitted: BTreeMap::new(),
                 adds_tour_date: false,
@@ -97,7 +96,28 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
         price: price.map(|price| format!("{price}.00")).unwrap_or_default(),
         total: price.map(|price| euros(price * seats.cast_signed())),
     };
+    let empty_row = PlannedTypeRow { prices: words(&["", "", ""]), ..PlannedTypeRow::default() };
+    let saved_row = |name: &str, price: i64| PlannedTypeRow {
+        name: name.to_owned(),
+        prices: words(&["", &format!("{price}.00"), ""]),
+        saved: Some(SavedType {
+            name: name.to_owned(),
+            prices: [("Stalls".to_owned(), euros(price))].into(),
+            until: None,
+        }),
+        ..empty_row.clone()
+    };
+    let early_bird = PlannedTypeRow { tier: "yes".to_owned(), quota: "100".to_owned(), ..saved_row("Early bird", 60) };
+    let crew = PlannedTypeRow {
+        audience: "counter".to_owned(),
+        condition: "Crew pass".to_owned(),
+        max: "2".to_owned(),
+        tax: "7".to_owned(),
+        ..saved_row("Crew", 10)
+    };
+    let ticket_types = vec![early_bird, crew, empty_row];
     let prices = PricesStep {
+        venue: "venue_1".to_owned(),
         currency: "EUR".to_owned(),
         currencies: vec![
             CurrencyChoice { code: "EUR".to_owned(), unit: 100 },
@@ -107,7 +127,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
         groups: vec![group("Premium", 154, Some(95)), group("Stalls", 454, Some(72)), group("Circle", 596, None)],
         seats: 1_204,
         total: None,
-        ticket_types: Vec::new(),
+        ticket_types: ticket_types.clone(),
     };
     step("prices", PlanStep::Prices(prices.clone()), [("price-2".to_owned(), PlannerFieldError::Price)].into());
     step("prices-unpriced", PlanStep::Prices(prices.clone()), none());
@@ -131,6 +151,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
         ignores_addresses: false,
         minutes: "5".to_owned(),
         no_single: true,
+        expects_rush: false,
         has_line: true,
         rate: "40".to_owned(),
         inside: "60".to_owned(),
@@ -160,6 +181,11 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
         ..ReviewStep::default()
     };
     step("review", PlanStep::Review(Box::new(review.clone())), none());
+    for (name, dates_without_transfers) in [("review-soon", 1), ("review-too-soon", 2)] {
+        let ticket_types = ticket_types.clone();
+        let soon = ReviewStep { has_bank_account: true, dates_without_transfers, ticket_types, ..review.clone() };
+        step(name, PlanStep::Review(Box::new(soon)), none());
+    }
     for method in ["draw", "fifo", "passthrough"] {
         let one = ReviewStep {
             method: method.to_owned(),
@@ -184,54 +210,6 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
     let missing = missing.into_iter().map(gap).chain([price]).collect();
     let bare = ReviewStep { method: "draw".to_owned(), missing, ..ReviewStep::default() };
     step("review-missing", PlanStep::Review(Box::new(bare)), none());
-
-    let saved = |field: &str, group: Option<&str>, value: &str| SavedField {
-        field: field.to_owned(),
-        group: group.map(str::to_owned),
-        value: value.to_owned(),
-    };
-    let theirs = [
-        saved("title", None, "The Storm"),
-        saved("category", None, ""),
-        saved("city", None, "Cork"),
-        saved("description", None, "One act."),
-        saved("date", None, "2027-03-13 19:30"),
-        saved("house", None, "Studio"),
-        saved("currency", None, "EUR"),
-        saved("price", Some("Stalls"), "95.00"),
-        saved("method", None, "draw"),
-        saved("opens", None, "2027-01-11 10:00"),
-        saved("joins", None, ""),
-        saved("closes", None, ""),
-        saved("seats", None, "6"),
-        saved("minutes", None, "5"),
-        saved("no-single", None, "1"),
-        saved("rate", None, "40"),
-        saved("inside", None, "60"),
-        saved("claim", None, "2"),
-    ];
-    for (name, theirs) in [("theirs", theirs.to_vec()), ("theirs-elsewhere", Vec::new())] {
-        let draft = Some("showtime_21".to_owned());
-        let saved_at = Some(moment(OPENING));
-        let now = PlanStep::Show(show.clone());
-        let seen = "8".to_owned();
-        let conflicts = Some(theirs);
-        let wrong = none();
-        add(
-            &format!("plan-{name}"),
-            Box::new(Planner {
-                draft,
-                saved_at,
-                wrong,
-                now,
-                seen,
-                conflicts,
-                wants_dedicated_group: false,
-                submitted: BTreeMap::new(),
-                adds_tour_date: false,
-            }),
-        );
-    }
 
     let row = |title: &str, starts_at, more| DraftRow {
         draft: "showtime_21".to_owned(),

@@ -1,7 +1,7 @@
 //! The planner: a step-by-step wizard for a new sale. Fields hold the raw input, so that a rejected form is redisplayed
 //! as submitted.
 
-use super::{InheritedView, Moment, Money, PageView, Readiness, SavedField, ShowtimeListRow};
+use super::{InheritedView, Moment, Money, PageView, Readiness, ShowtimeListRow};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -12,10 +12,8 @@ pub struct Planner {
     pub draft: Option<String>,
     /// When the draft was last saved.
     pub saved_at: Option<Moment>,
-    /// The version and fields that the page shows, encoded by the gateway. Forms send it back unchanged.
-    pub seen: String,
-    /// The fields that another user has saved since the page was loaded. Empty if they belong to another step.
-    pub conflicts: Option<Vec<SavedField>>,
+    /// The draft's version, which the review's forms send back.
+    pub version: Option<u64>,
     /// Errors by field.
     pub wrong: BTreeMap<String, PlannerFieldError>,
     /// The step, with its fields.
@@ -67,11 +65,15 @@ pub enum PlannerFieldError {
     Twice,
     /// The local time does not exist, because the clocks go forward (DST).
     Skipped,
+    /// A tier lacks a quota and an end, or is not for everyone.
+    Tier,
+    /// The value is not a tax rate.
+    Tax,
 }
 
 impl PlannerFieldError {
     /// All variants.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 14] = [
         Self::Needed,
         Self::Text,
         Self::Number,
@@ -84,6 +86,8 @@ impl PlannerFieldError {
         Self::Currency,
         Self::Twice,
         Self::Skipped,
+        Self::Tier,
+        Self::Tax,
     ];
 }
 
@@ -210,6 +214,8 @@ pub struct Drawing {
 /// The prices.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PricesStep {
+    /// The id of the venue that the prices are for.
+    pub venue: String,
     /// The currency of all prices. Empty if none is set.
     pub currency: String,
     /// Currencies to choose from.
@@ -271,6 +277,8 @@ pub struct LimitsStep {
     pub minutes: String,
     /// Whether to reject selections that leave a single isolated seat.
     pub no_single: bool,
+    /// Whether the sale should get a dedicated group.
+    pub expects_rush: bool,
     /// Whether the sale has a queue.
     pub has_line: bool,
     /// The admission rate limit per minute.
@@ -323,8 +331,6 @@ pub struct ReviewStep {
     pub other_plans: Vec<String>,
     /// The organiser's choice for each overlapping showtime, keyed by showtime id: `replace` or `beside` (keep both).
     pub overlap_answers: BTreeMap<String, String>,
-    /// For a copied showtime: whether it inherits the original's blocked seats.
-    pub inherits_blocks: Option<bool>,
     /// The ticket types, followed by empty rows.
     pub ticket_types: Vec<PlannedTypeRow>,
     /// Whether the draft creates its event, which then needs a picture.
@@ -333,6 +339,8 @@ pub struct ReviewStep {
     pub picture_error: Option<&'static str>,
     /// Whether the organisation has a bank account, so that it can offer bank transfers.
     pub has_bank_account: bool,
+    /// How many dates are too soon for bank transfers.
+    pub dates_without_transfers: u64,
     /// Whether the cluster can sell in rounds.
     pub has_rounds: bool,
     /// The id of the event's tour that the dates can join.
@@ -372,7 +380,6 @@ pub struct SavedType {
     pub name: String,
     pub prices: BTreeMap<String, Money>,
     pub until: Option<Moment>,
-    pub is_tier: bool,
 }
 
 /// The form fields of a ticket type in the new sale wizard.
@@ -381,8 +388,17 @@ pub struct PlannedTypeRow {
     pub name: String,
     /// The price in each band.
     pub prices: Vec<String>,
+    /// `yes` for a tier, and empty for a concession.
+    pub tier: String,
     pub quota: String,
     pub until: String,
+    /// `code`, `counter`, `companion`, or empty for everyone.
+    pub audience: String,
+    pub condition: String,
+    /// The limit per order.
+    pub max: String,
+    /// The tax rate in percent.
+    pub tax: String,
     pub saved: Option<SavedType>,
 }
 

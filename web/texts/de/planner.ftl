@@ -24,6 +24,8 @@ plan-error-time = Geben Sie Datum und Uhrzeit ein.
 plan-error-passed = Das liegt in der Vergangenheit.
 plan-error-twice = Diese Uhrzeit gibt es zweimal, weil in dieser Nacht die Uhren zurückgestellt werden. Welche meinen Sie?
 plan-error-skipped = Diese Uhrzeit gibt es nicht: In dieser Nacht werden die Uhren vorgestellt.
+plan-error-tier = Eine Preisstufe muss für alle erhältlich sein und braucht ein Kontingent oder ein Ende.
+plan-error-tax = Geben Sie einen Satz von 0 bis 100 ein, etwa 19 oder 5,5.
 plan-first-time = Die erste
 plan-second-time = Die zweite, eine Stunde später
 plan-error-order = Die Warteschlange muss vor dem Verkaufsstart öffnen, und das Verkaufsende muss danach liegen.
@@ -115,6 +117,8 @@ plan-if-sold = Möglicher Umsatz
 plan-sold-out = Summe
 plan-buyers-see = Endpreise
 plan-buyers-see-price = Im Shop gilt von der Veranstaltungsseite bis zur Kasse derselbe Preis. Es kommen keine Gebühren dazu.
+plan-types-text = Optional. Ergänzen Sie eine Ermäßigung zum Auswählen, etwa „Kind“, oder eine Preisstufe wie „Frühbucher“, die alle erhalten, solange sie gilt. Löschen Sie einen Namen, um die Ticketart zu entfernen.
+plan-type-more = Weitere Einstellungen
 plan-venue-first = Wählen Sie zuerst einen Veranstaltungsort. Dann erscheinen hier seine Preiskategorien.
 plan-next-schedule = Weiter: Verkaufsstart
 
@@ -199,7 +203,12 @@ plan-meet-dates = { $count ->
    *[other] Alle { $count } Termine
 } gehen gleichzeitig in den Verkauf, und für jeden gilt dieselbe Regel zum Verkaufsende.
 plan-transfers = Überweisung anbieten
-plan-transfers-hint = Gilt für alle Termine. Die Zahlungsfrist beträgt 7 Tage und endet spätestens 2 Tage vor dem Termin. Sie können das in den Verkaufseinstellungen ändern.
+plan-transfers-hint = Die Zahlungsfrist beträgt 7 Tage und endet spätestens 2 Tage vor dem Termin. Sie können das in den Verkaufseinstellungen ändern.
+plan-transfers-some = { $count ->
+    [one] Für den ersten Termin ist es für Überweisungen zu spät.
+   *[other] Für die ersten { $count } Termine ist es für Überweisungen zu spät.
+}
+plan-transfers-too-soon = Für Überweisungen ist es zu spät, denn sie müssen 2 Tage vor dem Termin eingehen. Nach dem Veröffentlichen können Sie sie in den Verkaufseinstellungen mit einer späteren Frist anbieten.
 plan-at-once = Die Veranstaltung erscheint sofort im Shop.
 plan-at-once-next = Termine, Preise und Verkaufseinstellungen können Sie später ändern und den Saalplan korrigieren.
 plan-opening-passed = Der Verkaufsstart liegt in der Vergangenheit: { $when }
@@ -208,14 +217,11 @@ plan-opening-other = Andere Zeit wählen
 plan-other = An diesem Ort gibt es zu dieser Zeit schon einen Termin. Möchten Sie ihn ersetzen?
 plan-other-plan = Zu dieser Zeit gibt es einen Termin mit einem anderen Saalplan. Ist es derselbe Veranstaltungsort?
 plan-other-plan-next = Dann würde jeder Platz zweimal verkauft. Um den Termin zu ersetzen, wählen Sie unter „Ort“ seinen Saalplan.
-plan-copy-keeps = Sperrungen und Stehplatzkapazität werden vom ursprünglichen Termin übernommen.
-plan-copy-keeps-not = Dieser Termin hat einen anderen Saalplan. Die bisherigen Sperrungen gelten nicht, und die Plätze kommen in den Verkauf, bis Sie sie erneut sperren.
 plan-other-sold = { $sold ->
     [one] { $sold } Platz verkauft, { $held } im Warenkorb
    *[other] { $sold } Plätze verkauft, { $held } im Warenkorb
 }
 plan-other-replace = Bestehenden Termin ersetzen
-plan-other-loses-codes = Die Zugangscodes gelten dann nicht mehr. Sie müssen neue erstellen.
 plan-other-replace-hint = Der bisherige Verkauf endet. Verkaufte Tickets bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
 plan-other-waiting = { $count ->
     [one] { $count } Person wartet dort und muss sich neu anstellen.

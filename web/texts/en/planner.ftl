@@ -24,6 +24,8 @@ plan-error-time = Enter a date and a time.
 plan-error-passed = This is in the past.
 plan-error-twice = This time occurs twice, because the clocks go back that night. Which do you mean?
 plan-error-skipped = This time does not exist: the clocks go forward that night.
+plan-error-tier = A tier must be available to everyone, and needs a quota or an end.
+plan-error-tax = Enter a rate from 0 to 100, such as 19 or 5.5.
 plan-first-time = The first one
 plan-second-time = The second one, an hour later
 plan-error-order = The queue must open before tickets go on sale, and the off-sale time must be later than both.
@@ -115,6 +117,8 @@ plan-if-sold = Gross potential
 plan-sold-out = Total
 plan-buyers-see = All-in pricing
 plan-buyers-see-price = Customers see the same price from the event page to checkout. No fees are added.
+plan-types-text = Optional. Add a concession that customers choose, such as Child, or a tier that everyone gets until its quota or time is up, such as Early bird. Clear a name to remove its type.
+plan-type-more = More settings
 plan-venue-first = Choose a venue first. Its price bands will then appear here.
 plan-next-schedule = Next: on sale
 
@@ -199,7 +203,12 @@ plan-meet-dates = { $count ->
    *[other] All { $count } dates go
 } on sale together, and the same off-sale rule applies to each.
 plan-transfers = Accept bank transfers
-plan-transfers-hint = Applies to all dates. Customers get 7 days to pay, until 2 days before the performance. You can change this under Sales settings.
+plan-transfers-hint = Customers get 7 days to pay, until 2 days before the performance. You can change this under Sales settings.
+plan-transfers-some = { $count ->
+    [one] The first date is too soon for bank transfers.
+   *[other] The first { $count } dates are too soon for bank transfers.
+}
+plan-transfers-too-soon = This event is too soon for bank transfers, which must arrive 2 days before the performance. After publishing, you can enable them with a later deadline under Sales settings.
 plan-at-once = Your event will appear in the shop straight away.
 plan-at-once-next = You can change dates, prices and sales settings later, and correct the seating plan.
 plan-opening-passed = The on-sale time has passed: { $when }
@@ -208,14 +217,11 @@ plan-opening-other = Choose another time
 plan-other = This venue already has a performance at that time. Replace it?
 plan-other-plan = Another performance at that time uses a different seating plan. Is it in the same venue?
 plan-other-plan-next = If so, every seat would be sold twice. To replace that performance, choose its seating plan under “Venue”.
-plan-copy-keeps = This date has the same holds and standing capacity as the original.
-plan-copy-keeps-not = This date has a different seating plan, so the original’s holds don’t apply. Those seats go on sale unless you hold them again.
 plan-other-sold = { $sold ->
     [one] { $sold } seat sold, { $held } in baskets
    *[other] { $sold } seats sold, { $held } in baskets
 }
 plan-other-replace = Replace the existing performance
-plan-other-loses-codes = Its access codes will stop working, so you’ll need to create new ones.
 plan-other-replace-hint = It goes off sale. Tickets already sold stay valid, and their seats won’t be sold again.
 plan-other-waiting = { $count ->
     [one] { $count } person in its queue will have to join the new one.

@@ -112,6 +112,7 @@ fn parse_seat_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
 }
 
 /// The details of a new venue.
+#[derive(Clone)]
 pub(crate) struct NewVenue {
     pub(crate) name: String,
     pub(crate) city: String,

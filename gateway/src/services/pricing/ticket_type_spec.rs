@@ -56,11 +56,14 @@ impl TicketTypeSpec {
         TypeSettings { ticket_type: resolved, limits: self.limits(), is_tier: self.is_tier }
     }
 
-    /// Whether buyers would get this type without choosing it, if the sale opened now.
-    pub(crate) fn is_tier_on_sale(&self, map: &SeatMap, now: Timestamp) -> bool {
-        let resolved = self.prices.values().next().and_then(|price| self.resolve(map, price.currency).ok());
-        let is_on_sale = !self.is_retired && self.until.is_none_or(|until| now < until);
-        is_on_sale && resolved.is_some_and(|it| self.settings(it).is_tier())
+    /// Whether buyers get this type without choosing it.
+    pub(crate) fn is_sold_as_tier(&self) -> bool {
+        self.settings(self.with_prices(Vec::new())).is_tier()
+    }
+
+    /// Whether buyers would get this type without choosing it, if the sale opened at this time.
+    pub(crate) fn is_tier_on_sale(&self, at: Timestamp) -> bool {
+        self.is_sold_as_tier() && !self.is_retired && self.until.is_none_or(|until| at < until)
     }
 
     pub(crate) fn limits(&self) -> TypeLimits {
@@ -114,15 +117,20 @@ impl TicketTypeSpec {
                 return Err(out_of_bounds("prices", reason));
             }
         }
-        Ok(TicketType {
-            name: name.to_owned(),
-            condition: condition.to_owned(),
-            prices: map.categories.iter().map(|category| Some(self.prices.get(&category.name)?.amount)).collect(),
+        let prices = map.categories.iter().map(|category| Some(self.prices.get(&category.name)?.amount));
+        Ok(self.with_prices(prices.collect()))
+    }
+
+    fn with_prices(&self, prices: Vec<Option<i64>>) -> TicketType {
+        TicketType {
+            name: self.name.trim().to_owned(),
+            condition: self.condition.trim().to_owned(),
+            prices,
             per_order_max: self.per_order_max,
             audience: self.audience.into(),
             tax_rate: self.tax_rate,
             is_retired: self.is_retired,
-        })
+        }
     }
 
     /// Validates all types of a showtime.

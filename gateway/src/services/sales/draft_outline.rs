@@ -1,5 +1,7 @@
 //! The contents of a draft, and the checks it must pass before publishing.
 
+use super::copied_times::CopiedTimes;
+use super::defaults::{apply_choices, suggest_pace};
 use super::expected_demand::ExpectedDemand;
 use super::sale_settings::SaleChange;
 use super::timetable::{Move, Timetable};
@@ -13,9 +15,7 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::convert::time::time_text;
-use vestibule_engine::{
-    Currency, EventDetails, Method, Money, Sale, ShowtimeId, TicketType, Timestamp, VenueDetails, VenueId,
-};
+use vestibule_engine::{Currency, EventDetails, Money, Sale, ShowtimeId, TicketType, Timestamp, VenueDetails, VenueId};
 
 /// The maximum number of dates in one draft.
 pub(super) const DATES_MAX: usize = 100;
@@ -54,6 +54,9 @@ pub(crate) struct Outline {
     pub(crate) local_length_minutes: Option<u32>,
     /// The start and the closing of the copied sale, until the copy has a date.
     pub(crate) copied_closing: Option<(Timestamp, Timestamp)>,
+    /// The times of the copied sale, which follow this draft's date and opening.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) copied: Option<CopiedTimes>,
 }
 
 /// See [`SaleChange::accessible_opens_hours`].
@@ -216,7 +219,7 @@ impl Outline {
         if let Some(hours) = change.accessible_opens_hours {
             self.accessible = Some(AccessibleHours { hours });
         }
-        let sale = change.patch(&self.sale)?.apply(&self.sale);
+        let sale = apply_choices(&change.patch(&self.sale)?, &self.sale);
         sale.validate()?;
         self.sale = sale;
         Ok(())
@@ -258,30 +261,15 @@ impl Outline {
             prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
         }
         if !self.has_pace {
-            // At this rate the venue sells out in half an hour if each buyer takes one seat.
-            let places = layout.map.areas.iter().map(|area| area.capacity).sum::<u32>();
-            let seats = u32::try_from(layout.map.seat_count()).unwrap_or(u32::MAX).saturating_add(places);
-            let admission = &mut self.sale.admission;
-            admission.rate_per_minute = (seats / 30).clamp(10, 2_000);
-            admission.active_max = admission.rate_per_minute * 3 / 2;
+            suggest_pace(&mut self.sale.admission, &layout.map);
         }
-    }
-}
-
-/// The default sale settings in the web planner. They suit most venues.
-pub(crate) fn recommended_sale() -> Sale {
-    let sale = Sale::default();
-    Sale {
-        method: Method::Draw,
-        prevent_orphans: true,
-        hold_total_max: vestibule_engine::Millis(sale.hold_ttl.0 * 11),
-        ..sale
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::services::suggested_sale;
 
     const HOUR: u64 = 3_600_000;
 
@@ -312,11 +300,8 @@ mod tests {
     #[test]
     fn outline_from_older_version_deserialises() {
         assert_eq!(serde_json::from_str::<Outline>("{}").unwrap(), Outline::default());
-        let outline = Outline {
-            accessible: Some(AccessibleHours { hours: None }),
-            sale: recommended_sale(),
-            ..Outline::default()
-        };
+        let outline =
+            Outline { accessible: Some(AccessibleHours { hours: None }), sale: suggested_sale(), ..Outline::default() };
         assert_eq!(serde_json::from_str::<Outline>(&serde_json::to_string(&outline).unwrap()).unwrap(), outline);
     }
 }

@@ -1,6 +1,7 @@
 //! Schedules new showtimes in the directory, with the job that puts them on sale.
 
 use super::accessible_seats::initial_opens_hours;
+use super::defaults::{apply_choices, default_sale};
 use super::draw_secret::generate_draw_secret;
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
@@ -57,18 +58,19 @@ impl SalesService {
         &self,
         caller: Caller,
         key: &IdempotencyKey,
-        new: NewShowtime,
+        mut new: NewShowtime,
     ) -> Result<WriteResult<Box<ShowtimeRecord>>, ServiceError> {
         let organiser = caller.organiser()?;
         let entry = self.ctx.find_event(new.event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         organiser.require_owner(entry.organisation)?;
         let layout = self.ctx.cache.latest_layout(new.venue, Duration::ZERO).await?;
         organiser.require_owner(layout.organisation)?;
-        let prices = prices_in_layout_order(&layout, new.prices)?;
+        let prices = prices_in_layout_order(&layout, std::mem::take(&mut new.prices))?;
         new.sale.check()?;
         if new.tour.is_some() {
             new.sale.check_for_tour_date()?;
         }
+        self.keep_replaced_settings(caller, &mut new).await?;
         let accessible = new.sale.accessible_opens_hours;
         let by_address = new.sale.limit_by_address;
         let sale = new_sale_settings(new.starts_at, new.sale, self.ctx.clock.now())?;
@@ -86,7 +88,7 @@ impl SalesService {
             draw_secret: generate_draw_secret(&self.ctx),
         });
         let limits_by_address = by_address.unwrap_or(true);
-        let publication = Publication { limits_by_address, ..Publication::default() };
+        let publication = Publication { limits_by_address, has_own_address_limit: true, ..Publication::default() };
         let options = SchedulingOptions {
             accessible,
             overlaps: new.overlaps.as_ref(),
@@ -160,7 +162,7 @@ fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) ->
     if starts_at <= now {
         return Err(out_of_bounds("startsAt", format!("{} has passed", time_text(starts_at))));
     }
-    let mut patch = input.patch(&Sale::default())?;
+    let mut patch = input.patch(&default_sale())?;
     if patch.closes_at.is_none() {
         let opens = [("sale.prequeueAt", patch.prequeue_at), ("sale.opensAt", patch.opens_at)];
         if let Some((field, _)) = opens.into_iter().find(|(_, at)| at.flatten().is_some_and(|at| at >= starts_at)) {
@@ -168,7 +170,7 @@ fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) ->
         }
         patch.closes_at = Some(Some(starts_at));
     }
-    Ok(patch.apply(&Sale::default()))
+    Ok(apply_choices(&patch, &default_sale()))
 }
 
 /// One price for every category, in the order of the layout.

@@ -12,8 +12,9 @@ use tokio::sync::watch;
 use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
 use vestibule_engine::{
-    Directory, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GroupId, Level, RaiseLevel, Reply, RequestId,
-    Row, Sequence, SetGroups, Shard, ShardCommand, StateMachine, Timestamp, begin_history, codec,
+    Directory, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GetShowtimeSettings, GroupId, Level,
+    RaiseLevel, Reply, RequestId, Row, Sequence, SetGroups, SettingsView, Shard, ShardCommand, ShowtimeId,
+    StateMachine, Timestamp, begin_history, codec,
 };
 
 /// A failure to inject into a command.
@@ -177,6 +178,12 @@ impl LocalCluster {
             shard.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
         }
         self.changed.send_modify(|version| *version += 1);
+    }
+
+    /// A showtime's settings, as its shard has them.
+    pub fn settings(&self, showtime: ShowtimeId) -> SettingsView {
+        let machines = self.machines.lock();
+        *machines.shards[&showtime.group()].ask(GetShowtimeSettings(showtime)).unwrap().expect("the showtime exists")
     }
 
     /// The rows of all shard groups, as in a backup.

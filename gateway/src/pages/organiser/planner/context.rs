@@ -4,14 +4,14 @@ use crate::cache::Layout;
 use crate::http::problem::Problem;
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
-use crate::services::{AppState, Draft, Outline, recommended_sale};
+use crate::services::{AppState, Draft, Outline, suggested_sale};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{Timestamp, VenueDetails};
-use vestibule_web::views::SavedField;
 
 /// A draft with its venues and layout, loaded for one request.
+#[derive(Clone)]
 pub(super) struct PlannerContext {
     pub(super) app: Arc<AppState>,
     pub(super) caller: Caller,
@@ -20,8 +20,6 @@ pub(super) struct PlannerContext {
     pub(super) outline: Outline,
     pub(super) venues: Vec<VenueDetails>,
     pub(super) layout: Option<Arc<Layout>>,
-    /// Changes that another user saved after the page was loaded.
-    pub(super) conflicts: Option<Vec<SavedField>>,
     /// The title of the existing event, if the draft adds a showtime to one.
     pub(super) existing_title: Option<String>,
     /// The submitted values of the fields that the steps do not name.
@@ -47,7 +45,6 @@ impl PlannerContext {
             draft: Some(draft),
             venues,
             layout,
-            conflicts: None,
             submitted: BTreeMap::new(),
             existing_title: known,
             now,
@@ -58,8 +55,7 @@ impl PlannerContext {
     pub(super) async fn new(app: &Arc<AppState>, caller: Caller) -> Result<Self, Problem> {
         let venues = with_retry(|| app.catalogue.list_own_venues(caller)).await?;
         let zone = venues.iter().rev().find_map(|venue| venue.time_zone.clone());
-        let mut outline = Outline { sale: recommended_sale(), zone, ..Outline::default() };
-        outline.event.city = venues.last().map(|venue| venue.city.clone()).unwrap_or_default();
+        let outline = Outline { sale: suggested_sale(), zone, ..Outline::default() };
         let now = app.ctx.clock.now();
         let app = Arc::clone(app);
         Ok(Self {
@@ -69,7 +65,6 @@ impl PlannerContext {
             outline,
             venues,
             layout: None,
-            conflicts: None,
             submitted: BTreeMap::new(),
             existing_title: None,
             now,

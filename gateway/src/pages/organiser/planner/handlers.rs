@@ -14,10 +14,14 @@ use crate::services::{AppState, Draft, PublishBlocker};
 use crate::tokens::Caller;
 use axum::extract::{Path, Request};
 use axum::response::Response;
-use http::StatusCode;
+use bytes::Bytes;
 use std::sync::Arc;
+use vestibule_api::Code;
 use vestibule_engine::{Sale, SalePatch, ShowtimeId};
 use vestibule_web::views::{PlanStep, VenueStep};
+
+/// An attempt to save a step fails only because somebody else's has succeeded.
+const SAVE_ATTEMPTS_MAX: u32 = 8;
 
 /// `GET /organiser/new`
 pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, Problem> {
@@ -80,7 +84,7 @@ pub(crate) async fn show_step(
     Id(id): Id<ShowtimeId>,
     Path((_, step)): Path<(String, String)>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
     let draft = match draft_or_redirect(&app, caller, id).await? {
@@ -89,6 +93,7 @@ pub(crate) async fn show_step(
     };
     let Some(step) = Step::of(&step) else { return visit.redirect(&path_of(id, Step::Review), None, None) };
     let context = PlannerContext::from_draft(&app, caller, draft).await?;
+    changes::mark_seen(&mut visit, &context, step);
     let now = context.view(step, None);
     context.render_page(visit, now, PlannerErrors::new(), None).await
 }
@@ -98,12 +103,12 @@ pub(crate) async fn save(
     Id(id): Id<ShowtimeId>,
     Path((_, step)): Path<(String, String)>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     request: Request,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
     // Read the body before the draft, because another user may save a step during a long upload.
-    let (form, file) = Form::with_file(request, &app).await?;
+    let (mut form, file) = Form::with_file(request, &app).await?;
     if step == "publish" {
         return publish::publish(id, caller, visit, &form, Some(file).filter(|file| !file.is_empty())).await;
     }
@@ -118,87 +123,116 @@ pub(crate) async fn save(
     if step == "discard" {
         if changes::version_of(&form).is_some_and(|seen| seen != draft.version) {
             // Another user has edited the draft in the meantime and may want to keep it.
-            return render_conflict(caller, visit, draft, Step::Review, &form, VenueStep::default()).await;
+            visit.frame.conflicts = Some(Vec::new());
+            let context = PlannerContext::from_draft(&app, caller, draft).await?;
+            let review = context.view(Step::Review, None);
+            return context.render_page(visit, review, PlannerErrors::new(), None).await;
         }
         with_retry(|| app.sales.delete_draft(caller, &form.key, id)).await?;
         return visit.redirect("/organiser?drafts=1", None, None);
     }
     let Some(step) = Step::of(&step) else { return visit.redirect(&path_of(id, Step::Review), None, None) };
-    let mut context = PlannerContext::from_draft(&app, caller, draft).await?;
-    let is_stale = !changes::merge_step_changes(&context, step, &mut form.clone()).is_empty();
-    if step == Step::Show {
-        context.submitted.extend(show::submitted_values(&form));
+    if step == Step::Venue {
+        let source = venue::chosen_source(&form, &file).to_owned();
+        form.set("house", vec![source]);
     }
-    if step == Step::Show && form.has("add") && !is_stale {
-        let now = context.view(step, Some(&form));
-        return context.render_page(visit, now, PlannerErrors::new(), None).await;
-    }
-    let mut seen = VenueStep::default();
-    let wrong = match step {
-        Step::Show => show::apply_form(&mut context, &form),
-        Step::Venue => venue::apply_form(&mut context, &form, file, &mut seen).await?,
-        Step::Prices => prices::apply_form(&mut context, &form),
-        Step::Schedule => schedule::apply_form(&mut context, &form),
-        Step::Limits => limits::apply_form(&mut context, &form),
-        Step::Review => PlannerErrors::new(),
-    };
-    let mut problem = None;
-    let Some(mut draft) = context.draft.clone() else { return Err(Problem::internal("a step without a draft")) };
-    let before = std::mem::replace(&mut draft.outline, context.outline.clone());
-    draft.outline.sale = with_drand_round(&draft.outline.sale, &before.sale)?;
-    // If the outline is unchanged, the form was sent twice.
-    if is_stale && draft.outline != before {
-        return render_conflict(caller, visit, Draft { outline: before, ..draft }, step, &form, seen).await;
-    }
-    if wrong.is_empty() && seen.questions.is_empty() {
-        match with_retry(|| app.sales.save_draft(caller, &form.key, &draft)).await {
-            Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
-            Ok(_) => {
-                let gaps = context.outline.publish_blockers(false, context.layout.as_deref(), context.now);
-                let is_unpriced =
-                    step == Step::Prices && gaps.iter().any(|gap| matches!(gap, PublishBlocker::MissingPrice(_)));
-                // The step is shown again so that the organiser can check a new venue, or enter missing prices.
-                let next = if step == Step::Venue || is_unpriced { step } else { step.next() };
-                return visit.redirect(&path_of(id, next), None, None);
-            }
-            Err(refused) if refused.status() == StatusCode::PRECONDITION_FAILED => {
-                // Somebody else has saved the draft at the same moment.
-                let draft = with_retry(|| app.sales.get_own_draft(caller, id)).await?;
-                return render_conflict(caller, visit, draft, step, &form, seen).await;
-            }
-            Err(refused) => problem = Some(refused),
-        }
-    }
-    let now = match step {
-        Step::Venue => PlanStep::Venue(Box::new(venue::view(&context, Some(&form), seen))),
-        step => context.view(step, Some(&form)),
-    };
-    context.render_page(visit, now, wrong, problem).await
+    Box::pin(save_step(caller, visit, draft, step, &form, file)).await
 }
 
-/// Renders a step after an edit conflict, with both users' values. Nothing is saved until the form is resubmitted.
-async fn render_conflict(
+/// Merges a form into the draft. If somebody saves the draft at the same moment, it merges again.
+async fn save_step(
     caller: Caller,
-    visit: Visit,
-    draft: Draft,
+    mut visit: Visit,
+    mut draft: Draft,
     step: Step,
     form: &Form,
-    upload: VenueStep,
+    file: Bytes,
 ) -> Result<Response, Problem> {
-    let mut context = PlannerContext::from_draft(&visit.app, caller, draft).await?;
-    let mut both = form.clone();
-    context.conflicts = Some(changes::merge_step_changes(&context, step, &mut both));
-    if step == Step::Show {
-        context.submitted.extend(show::submitted_values(form));
-    }
-    let now = match step {
-        Step::Venue => {
-            let upload = VenueStep { notes: Vec::new(), drawing: None, ..upload };
-            PlanStep::Venue(Box::new(venue::view(&context, Some(&both), upload)))
+    let app = Arc::clone(&visit.app);
+    let id = draft.id;
+    let mut attempt = 1;
+    loop {
+        let mut saved = PlannerContext::from_draft(&app, caller, draft.clone()).await?;
+        changes::mark_seen(&mut visit, &saved, step);
+        let mut merged = changes::merge(&mut visit, &saved, step, form);
+        let mut upload = VenueStep::default();
+        if step == Step::Show && form.has("add") {
+            return render_unsaved(visit, saved, step, &merged, upload, PlannerErrors::new(), None).await;
         }
-        step => context.view(step, Some(&both)),
+        let mut context = saved.clone();
+        let wrong = match step {
+            Step::Show => show::apply_form(&mut context, &merged),
+            Step::Venue => venue::apply_form(&mut context, &merged, file.clone(), &mut upload).await?,
+            Step::Prices => prices::apply_form(&mut context, &merged),
+            Step::Schedule => schedule::apply_form(&mut context, &merged),
+            Step::Limits => limits::apply_form(&mut context, &merged),
+            Step::Review => PlannerErrors::new(),
+        };
+        context.outline.sale = with_drand_round(&context.outline.sale, &saved.outline.sale)?;
+        let is_valid = wrong.is_empty() && upload.questions.is_empty();
+        // A form that is sent twice differs from what it has saved only in notation, such as 72 for 72.00.
+        if is_valid && context.outline == saved.outline && !prices::is_for_other_bands(&saved, form) {
+            return redirect_after_save(visit, &context, id, step, form);
+        }
+        if !is_valid || visit.has_conflicts() {
+            if step == Step::Venue && is_valid {
+                // A page cannot keep a file, so it offers the venue that was made from it.
+                merged.set("house", Vec::from_iter(context.outline.venue.map(|venue| venue.to_string())));
+                saved.venues = context.venues;
+            }
+            return render_unsaved(visit, saved, step, &merged, upload, wrong, None).await;
+        }
+        draft.outline = context.outline.clone();
+        // The directory remembers a refusal under its request id.
+        let key = form.key.step(&draft.version.to_string());
+        match with_retry(|| app.sales.save_draft(caller, &key, &draft)).await {
+            Ok(_) => return redirect_after_save(visit, &context, id, step, form),
+            Err(problem) if problem.code() == Code::VersionMismatch && attempt < SAVE_ATTEMPTS_MAX => {}
+            Err(problem) => return render_unsaved(visit, saved, step, &merged, upload, wrong, Some(problem)).await,
+        }
+        attempt += 1;
+        draft = match draft_or_redirect(&app, caller, id).await? {
+            Ok(draft) => draft,
+            Err(path) => return visit.redirect(&path, None, None),
+        };
+    }
+}
+
+fn redirect_after_save(
+    visit: Visit,
+    context: &PlannerContext,
+    id: ShowtimeId,
+    step: Step,
+    form: &Form,
+) -> Result<Response, Problem> {
+    if form.has("later") {
+        return visit.redirect("/organiser?drafts=1", None, None);
+    }
+    let gaps = context.outline.publish_blockers(false, context.layout.as_deref(), context.now);
+    let is_unpriced = step == Step::Prices && gaps.iter().any(|gap| matches!(gap, PublishBlocker::MissingPrice(_)));
+    // The step is shown again so that the organiser can check a new venue, or enter missing prices.
+    let next = if step == Step::Venue || is_unpriced { step } else { step.next() };
+    visit.redirect(&path_of(id, next), None, None)
+}
+
+/// Shows a step again with what was typed.
+async fn render_unsaved(
+    visit: Visit,
+    mut saved: PlannerContext,
+    step: Step,
+    merged: &Form,
+    upload: VenueStep,
+    wrong: PlannerErrors,
+    problem: Option<Problem>,
+) -> Result<Response, Problem> {
+    if step == Step::Show {
+        saved.submitted.extend(show::submitted_values(merged));
+    }
+    let view = match step {
+        Step::Venue => PlanStep::Venue(Box::new(venue::view(&saved, Some(merged), upload))),
+        step => saved.view(step, Some(merged)),
     };
-    context.render_page(visit, now, PlannerErrors::new(), None).await
+    saved.render_page(visit, view, wrong, problem).await
 }
 
 /// Gives the sale a drand round that is published after its opening. With an earlier round, the draw's result would be

@@ -5,8 +5,8 @@
 //!   show ─▶ venue ─▶ prices ─▶ schedule ─▶ limits ─▶ review ─▶ on sale
 //! ```
 //!
-//! In each step, `apply_form` parses the fields into the draft's outline, and `view` builds the page from the outline
-//! or from the submitted values.
+//! In each step, `fields` lists the saved values, `apply_form` parses the merged form into the draft's outline, and `view`
+//! builds the page from the outline or from the submitted values.
 
 mod changes;
 mod context;

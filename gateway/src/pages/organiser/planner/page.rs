@@ -2,11 +2,10 @@
 
 use super::context::PlannerContext;
 use super::step::Step;
-use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, tour, venue};
+use super::{drawing, limits, overlaps, prices, review, schedule, show, tour, venue};
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::organiser::readiness::readiness_view;
-use crate::pages::organiser::timetable::inherited_view;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
@@ -19,7 +18,7 @@ impl PlannerContext {
     /// Renders a step with its saved or submitted values.
     pub(super) async fn render_page(
         mut self,
-        visit: Visit,
+        mut visit: Visit,
         mut step_view: PlanStep,
         wrong: PlannerErrors,
         problem: Option<Problem>,
@@ -48,25 +47,17 @@ impl PlannerContext {
                 let checked = Box::pin(self.app.readiness.check_draft(draft)).await;
                 step.readiness = readiness_view(&self.app, checked).await;
             }
-            let inherited = self.app.runs.preview_draft(&self.outline, self.outline.original).await?;
-            let zone = self.outline.effective_time_zone(&self.venues);
-            step.inherited = inherited_view(&inherited, false, zone);
+            overlaps::add_inherited(&self, step).await?;
         }
         let saved_end = show::saved_end(&self).unwrap_or_default();
         self.submitted.entry("ends".to_owned()).or_insert(saved_end);
         let zone = self.outline.effective_time_zone(&self.venues);
         // An edit conflict has its own message.
-        let (theirs, problem) = match problem {
-            Some(problem) if problem.status() == StatusCode::PRECONDITION_FAILED => {
-                (Some(self.conflicts.take().unwrap_or_default()), None)
-            }
-            problem => (self.conflicts.take(), problem),
-        };
+        let problem = problem.and_then(|problem| visit.note_conflict(problem).err());
         let page = Planner {
             draft: self.draft.as_ref().map(|draft| draft.id.to_string()),
             saved_at: self.draft.as_ref().map(|draft| moment(draft.changed_at, zone)),
-            seen: changes::draft_fingerprint(&self, Step::of_view(&step_view)),
-            conflicts: theirs,
+            version: self.draft.as_ref().map(|draft| draft.version),
             now: step_view,
             wrong,
             wants_dedicated_group: self.outline.crowd.is_hot(),
@@ -85,7 +76,6 @@ impl PlannerContext {
         };
         let status = match problem {
             Some(problem) => problem.status(),
-            None if page.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
             None if page.wrong.is_empty() => StatusCode::OK,
             None => StatusCode::UNPROCESSABLE_ENTITY,
         };

@@ -55,6 +55,9 @@ async fn parse_options(
     if options.is_presale {
         options.general_sale_at = tour::parse_general_opening(context, form, errors);
     }
+    if options.offers_transfers && review::dates_without_transfers(context) == context.outline.dates.len() {
+        errors.insert("transfers".to_owned(), PlannerFieldError::Late);
+    }
     let code = form.text("code");
     if form.has("presale") && !code.is_empty() && !matches!(options.tour, TourChoice::Existing(_)) {
         match check_shared_code(code) {

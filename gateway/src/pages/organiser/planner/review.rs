@@ -4,7 +4,7 @@ use super::context::PlannerContext;
 use super::step::Step;
 use super::{prices, schedule, venue};
 use crate::pages::shared::view_models::{moment, money};
-use crate::services::PublishBlocker;
+use crate::services::{PublishBlocker, has_time_for_transfers};
 use vestibule_web::views::{Missing, Moment, PricedGroup, ReviewStep};
 
 pub(super) fn view(context: &PlannerContext) -> ReviewStep {
@@ -13,7 +13,8 @@ pub(super) fn view(context: &PlannerContext) -> ReviewStep {
     let zone = outline.effective_time_zone(&context.venues);
     let map = context.layout.as_ref().map(|layout| &layout.corrected_map);
     let full_prices = outline.prices.values().copied();
-    let tiers = outline.ticket_types.iter().filter(|it| map.is_some_and(|map| it.is_tier_on_sale(map, context.now)));
+    let opens_at = sale.opens_at.unwrap_or_default().max(context.now);
+    let tiers = outline.ticket_types.iter().filter(|it| it.is_tier_on_sale(opens_at));
     let tier_prices = tiers.flat_map(|it| it.prices.values().copied());
     let lowest = full_prices.clone().chain(tier_prices).min_by_key(|price| price.amount);
     let span = lowest.zip(full_prices.max_by_key(|price| price.amount));
@@ -44,9 +45,15 @@ pub(super) fn view(context: &PlannerContext) -> ReviewStep {
         has_draw: context.outline.sale.lots_until().is_some(),
         opens_late: context.outline.sale.opens_at.is_some_and(|at| at <= context.now),
         planned_ends: planned_ends(context),
+        dates_without_transfers: dates_without_transfers(context) as u64,
         // `render_page` adds the facts that need further queries.
         ..ReviewStep::default()
     }
+}
+
+/// How many dates are too soon for a bank transfer.
+pub(super) fn dates_without_transfers(context: &PlannerContext) -> usize {
+    context.outline.dates.iter().filter(|&&date| !has_time_for_transfers(date, context.now)).count()
 }
 
 fn planned_ends(context: &PlannerContext) -> Vec<Moment> {

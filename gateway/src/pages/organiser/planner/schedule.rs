@@ -2,7 +2,9 @@
 
 use super::context::PlannerContext;
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
+use crate::services::SUGGESTED_PREQUEUE_LEAD;
 use vestibule_engine::{Method, Timestamp};
 use vestibule_web::views::{PlannerFieldError, ScheduleStep};
 
@@ -11,8 +13,23 @@ const DAY: u64 = 24 * 60 * MINUTE;
 /// How far in the past an opening time may be. To sell immediately, organisers enter the current time, which has passed
 /// when the form arrives.
 const PAST_OPENING_TOLERANCE: u64 = 60 * MINUTE;
-/// How long before the opening people can join, unless the organiser sets another time.
-pub(super) const DEFAULT_PREQUEUE_LEAD: u64 = 30 * MINUTE;
+
+pub(super) fn fields(saved: &PlannerContext) -> Vec<Field> {
+    let shown = view(saved, None);
+    let mut fields = vec![
+        Field::text("method", &shown.method).labelled("plan-first").shown_as_key(&format!("plan-{}", shown.method)),
+        Field::time("joins", &shown.joins).labelled("plan-joins"),
+        Field::time("closes", &shown.closes).labelled("plan-closes"),
+    ];
+    if saved.outline.sale.opens_at.is_some() {
+        fields.push(Field::time("opens", &shown.opens).labelled("plan-opens"));
+    }
+    fields
+}
+
+pub(super) fn suggestion(saved: &PlannerContext) -> Option<Field> {
+    saved.outline.sale.opens_at.is_none().then(|| Field::time("opens", &view(saved, None).opens))
+}
 
 pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
     let mut wrong = PlannerErrors::new();
@@ -22,6 +39,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
     let sale = &mut context.outline.sale;
     let mut time = |name: &str, kept: Option<Timestamp>| match form.text(name) {
         "" => None,
+        _ if !form.is_edited(name) => kept,
         text => {
             let at = clock.parse(text, form.text(&format!("{name}-which")), kept.as_slice());
             at.map_err(|error| wrong.insert(name.to_owned(), error)).ok()
@@ -40,11 +58,12 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
         return wrong;
     }
     sale.method = match form.text("method") {
+        _ if !form.is_edited("method") => sale.method,
         "fifo" => Method::Fifo,
         "passthrough" => Method::Passthrough,
         _ => Method::Draw,
     };
-    let early = opens.map(|at| Timestamp(at.0.saturating_sub(DEFAULT_PREQUEUE_LEAD)));
+    let early = opens.map(|at| Timestamp(at.0.saturating_sub(SUGGESTED_PREQUEUE_LEAD.0)));
     sale.prequeue_at = joins.or(early);
     sale.opens_at = opens;
     sale.closes_at = closes;
@@ -75,7 +94,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ScheduleSte
     let ten = tomorrow.split_once('T').and_then(|(day, _)| clock.parse(&format!("{day}T10:00"), "", &[]).ok());
     let ten = ten.filter(|ten| context.outline.dates.first().is_none_or(|first| ten < first));
     // Leave a default pre-queue time empty, so that it keeps tracking the opening time.
-    let joins = sale.prequeue_at.filter(|at| sale.opens_at.is_none_or(|opens| at.0 + DEFAULT_PREQUEUE_LEAD != opens.0));
+    let joins = sale.prequeue_at.filter(|at| sale.opens_at.is_none_or(|opens| *at + SUGGESTED_PREQUEUE_LEAD != opens));
     let write = |at: Option<Timestamp>| at.map(|at| clock.format(at)).unwrap_or_default();
     ScheduleStep {
         method: submitted_or_saved(form, "method", || method_of(context)),

@@ -4,6 +4,7 @@ use super::context::PlannerContext;
 use crate::common::error::ServiceError;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::services::WeeklyRule;
 use jiff::civil::{DateTime, Time, Weekday};
@@ -14,6 +15,26 @@ use vestibule_web::views::{PlannerFieldError, ShowStep};
 /// The number of empty date fields shown by default, and after a user without JavaScript asks for more.
 const EMPTY_DATE_FIELDS: usize = 2;
 const EMPTY_DATE_FIELDS_EXPANDED: usize = 6;
+
+pub(super) fn fields(saved: &PlannerContext) -> Vec<Field> {
+    let event = &saved.outline.event;
+    let clock = saved.clock();
+    let dates: Vec<String> = saved.outline.dates.iter().map(|&date| clock.format(date)).collect();
+    let shown = dates.join(", ").replace('T', " ");
+    let inputs = dates.into_iter().map(|date| ("date".to_owned(), date)).collect();
+    // A weekly rule adds dates, and its weekdays refer to them by position.
+    let mut fields = vec![Field::list("date", &["date", "weekday-", "last-day"], inputs, shown).labelled("plan-when")];
+    if saved.existing_title.is_none() {
+        fields.extend([
+            Field::text("title", &event.title).labelled("plan-title"),
+            Field::text("category", &event.category).labelled("plan-category"),
+            Field::text("city", &event.city).labelled("plan-city"),
+            Field::text("description", &event.description).labelled("plan-description"),
+            Field::time("ends", &saved_end(saved).unwrap_or_default()).labelled("plan-ends"),
+        ]);
+    }
+    fields
+}
 
 pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
     let mut wrong = PlannerErrors::new();
@@ -40,8 +61,11 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
     }
     let times = form.all("date");
     let which = form.text("date-which");
-    let dates: Result<Vec<Timestamp>, PlannerFieldError> =
-        times.iter().map(|text| clock.parse(text, which, &outline.dates)).collect();
+    let dates: Result<Vec<Timestamp>, PlannerFieldError> = if form.is_edited("date") {
+        times.iter().map(|text| clock.parse(text, which, &outline.dates)).collect()
+    } else {
+        Ok(outline.dates.clone())
+    };
     let (mut dates, error) = match dates {
         Ok(dates) if dates.is_empty() => (dates, Some(PlannerFieldError::Needed)),
         Ok(dates) => {
@@ -59,7 +83,10 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
     }
     outline.dates = dates;
     outline.restore_copied_closing();
-    if let Some(&first) = outline.dates.first().filter(|_| form.has("ends")) {
+    if let Some(&first) = outline.dates.first()
+        && form.has("ends")
+        && (form.is_edited("ends") || form.is_edited("date"))
+    {
         outline.set_running_time(clock.running_time(first, form.text("ends")));
         wrong.extend(
             (outline.length_minutes.is_none() && !form.text("ends").is_empty())
@@ -112,9 +139,9 @@ pub(super) fn submitted_values(form: &Form) -> Vec<(String, String)> {
     values
 }
 
-/// Whether the form is empty, ignoring the prefilled city.
+/// Whether nothing was typed.
 pub(super) fn is_blank(form: &Form) -> bool {
-    ["title", "category", "description", "date"].iter().all(|name| form.all(name).is_empty())
+    ["title", "category", "city", "description", "date"].iter().all(|name| form.all(name).is_empty())
 }
 
 /// The end of the first date, as its field shows it.

@@ -2,7 +2,6 @@
 
 use crate::services::PublishBlocker;
 use vestibule_engine::ShowtimeId;
-use vestibule_web::views::PlanStep;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Step {
@@ -34,17 +33,6 @@ impl Step {
 
     pub(super) fn next(self) -> Self {
         Self::ALL.iter().skip_while(|(_, step)| *step != self).nth(1).map_or(Self::Review, |(_, step)| *step)
-    }
-
-    pub(super) fn of_view(now: &PlanStep) -> Self {
-        match now {
-            PlanStep::Show(_) => Self::Show,
-            PlanStep::Venue(_) => Self::Venue,
-            PlanStep::Prices(_) => Self::Prices,
-            PlanStep::Schedule(_) => Self::Schedule,
-            PlanStep::Limits(_) => Self::Limits,
-            PlanStep::Review(_) => Self::Review,
-        }
     }
 
     /// The step in which the missing value can be entered.

@@ -1,29 +1,118 @@
-//! The ticket types in the prices step. A quota or an end makes a type a tier.
+//! The ticket types in the prices step. Each row has every setting of its type, so that none is hidden.
 
 use super::context::PlannerContext;
 use crate::common::spreadsheet::decimal;
-use crate::pages::organiser::edit_conflicts::Field;
-use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
+use crate::http::problem::Problem;
+use crate::pages::organiser::fields::{PlannerErrors, parse_number_field};
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::{moment, money};
 use crate::services::TicketTypeSpec;
-use vestibule_engine::{Currency, Money, TICKET_TYPES_MAX};
+use vestibule_api::bodies::pricing::{TaxPercent, TicketAudienceName};
+use vestibule_engine::{Category, Currency, Money, SEATS_PER_HOLD_MAX, TICKET_TYPES_MAX, TypeLimits};
 use vestibule_seatlist::ListedTicketType;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{PlannedTypeRow, PlannerFieldError, SavedType};
 
+/// The name of the list among the step's fields.
+pub(super) const FIELD: &str = "types";
 /// The number of empty rows for new types.
 const NEW_ROWS: usize = 3;
 const QUOTA_MAX: u32 = 10_000_000;
+/// The options of a row's audience. An empty row must submit only empty values.
+const AUDIENCES: [(&str, TicketAudienceName); 4] = [
+    ("", TicketAudienceName::Anybody),
+    ("code", TicketAudienceName::PromoCode),
+    ("counter", TicketAudienceName::Counter),
+    ("companion", TicketAudienceName::Companion),
+];
 
-fn saved_type(spec: &TicketTypeSpec, zone: Option<&str>) -> SavedType {
-    let has_limits = spec.quota.is_some() || spec.until.is_some();
-    SavedType {
+fn bands(context: &PlannerContext) -> &[Category] {
+    context.layout.as_ref().map_or(&[], |layout| layout.corrected_map.categories.as_slice())
+}
+
+fn text_of(value: Option<impl ToString>) -> String {
+    value.map(|value| value.to_string()).unwrap_or_default()
+}
+
+fn saved_row(context: &PlannerContext, spec: &TicketTypeSpec) -> PlannedTypeRow {
+    let zone = context.outline.effective_time_zone(&context.venues);
+    let price = |band: &Category| text_of(spec.prices.get(&band.name).map(|&price| decimal(price)));
+    PlannedTypeRow {
         name: spec.name.clone(),
-        prices: spec.prices.iter().map(|(band, &price)| (band.clone(), money(price))).collect(),
-        until: spec.until.map(|at| moment(at, zone)),
-        is_tier: spec.is_tier.unwrap_or(has_limits && spec.condition.is_empty()),
+        prices: bands(context).iter().map(price).collect(),
+        tier: text_of(spec.is_sold_as_tier().then_some("yes")),
+        quota: text_of(spec.quota),
+        until: text_of(spec.until.map(|at| context.clock().format(at))),
+        audience: text_of(AUDIENCES.iter().find(|(_, audience)| *audience == spec.audience).map(|(name, _)| name)),
+        condition: spec.condition.clone(),
+        max: text_of(spec.per_order_max),
+        tax: text_of(spec.tax_rate.map(TaxPercent::from)),
+        saved: Some(SavedType {
+            name: spec.name.clone(),
+            prices: spec.prices.iter().map(|(band, &price)| (band.clone(), money(price))).collect(),
+            until: spec.until.map(|at| moment(at, zone)),
+        }),
     }
+}
+
+fn typed_row(context: &PlannerContext, form: &Form, row: usize) -> PlannedTypeRow {
+    let text = |suffix: &str| form.text(&format!("type-{row}{suffix}")).to_owned();
+    PlannedTypeRow {
+        name: text(""),
+        prices: (0..bands(context).len()).map(|at| text(&format!("-price-{at}"))).collect(),
+        tier: text("-tier"),
+        quota: text("-quota"),
+        until: text("-until"),
+        audience: text("-audience"),
+        condition: text("-condition"),
+        max: text("-max"),
+        tax: text("-tax"),
+        saved: None,
+    }
+}
+
+/// The names and values of a row's inputs.
+fn inputs(row: usize, shown: &PlannedTypeRow) -> Vec<(String, String)> {
+    let PlannedTypeRow { name, prices, tier, quota, until, audience, condition, max, tax, saved: _ } = shown;
+    let settings = [
+        ("", name),
+        ("-tier", tier),
+        ("-quota", quota),
+        ("-until", until),
+        ("-audience", audience),
+        ("-condition", condition),
+        ("-max", max),
+        ("-tax", tax),
+    ];
+    let prices = prices.iter().enumerate().map(|(at, price)| (format!("type-{row}-price-{at}"), price.clone()));
+    settings.into_iter().map(|(suffix, value)| (format!("type-{row}{suffix}"), value.clone())).chain(prices).collect()
+}
+
+/// The saved or typed rows, followed by empty ones.
+pub(super) fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
+    if context.layout.is_none() {
+        return Vec::new();
+    }
+    let empty = PlannedTypeRow { prices: vec![String::new(); bands(context).len()], ..PlannedTypeRow::default() };
+    let mut rows: Vec<_> = match form {
+        Some(form) => (0..TICKET_TYPES_MAX).map(|row| typed_row(context, form, row)).collect(),
+        None => context.outline.ticket_types.iter().map(|spec| saved_row(context, spec)).collect(),
+    };
+    let filled = rows.iter().rposition(|row| *row != empty).map_or(0, |last| last + 1);
+    rows.resize(TICKET_TYPES_MAX.min(filled + NEW_ROWS), empty);
+    rows
+}
+
+/// The saved rows as one list.
+pub(super) fn field(rows: &[PlannedTypeRow]) -> Field {
+    let describe = |row: &PlannedTypeRow| {
+        let prices: Vec<&str> = row.prices.iter().map(String::as_str).filter(|price| !price.is_empty()).collect();
+        format!("{} {}", row.name, prices.join(" / "))
+    };
+    let shown: Vec<String> = rows.iter().filter(|row| row.saved.is_some()).map(describe).collect();
+    let inputs = rows.iter().enumerate().flat_map(|(row, shown)| inputs(row, shown)).collect();
+    Field::list(FIELD, &["type-"], inputs, shown.join(", ")).labelled("pricing-types")
 }
 
 /// Reads the rows. A saved type whose name is cleared is removed.
@@ -34,110 +123,96 @@ pub(super) fn apply_form(
     parse_amount: impl Fn(&str) -> Result<i64, PlannerFieldError>,
     wrong: &mut PlannerErrors,
 ) {
-    let Some(layout) = context.layout.as_ref().filter(|_| form.has("type-0")) else { return };
+    let Some(layout) = &context.layout else { return };
+    if !form.has("type-0") {
+        return;
+    }
     let mut types: Vec<TicketTypeSpec> = Vec::new();
     for row in 0..TICKET_TYPES_MAX {
         let field = format!("type-{row}");
+        let typed = typed_row(context, form, row);
         let saved = context.outline.ticket_types.get(row);
-        let mut spec = saved.cloned().unwrap_or_default();
-        spec.name = form.text(&field).to_owned();
-        spec.prices.clear();
-        for (at, category) in layout.map.categories.iter().enumerate() {
-            let field = format!("type-{row}-price-{at}");
-            match Some(form.text(&field)).filter(|text| !text.is_empty()).map(&parse_amount) {
-                Some(Ok(amount)) => spec.prices.extend([(category.name.clone(), Money { amount, currency })]),
-                Some(Err(error)) => wrong.extend([(field, error)]),
-                None => {}
-            }
-        }
-        read_limits(context, form, row, &mut spec, wrong);
-        if spec.name.is_empty() {
-            if saved.is_none() && !spec.prices.is_empty() {
+        if typed.name.is_empty() {
+            if saved.is_none() && typed.prices.iter().any(|price| !price.is_empty()) {
                 wrong.insert(field, PlannerFieldError::Needed);
             }
             continue;
         }
+        let errors_before = wrong.len();
+        let mut spec = read_settings(context, form, row, saved.filter(|saved| saved.name.trim() == typed.name), wrong);
+        for (at, (band, text)) in bands(context).iter().zip(&typed.prices).enumerate() {
+            match (!text.is_empty()).then(|| parse_amount(text)) {
+                Some(Ok(amount)) => spec.prices.extend([(band.name.clone(), Money { amount, currency })]),
+                Some(Err(error)) => wrong.extend([(format!("{field}-price-{at}"), error)]),
+                None => {}
+            }
+        }
+        if wrong.len() > errors_before {
+            continue;
+        }
         types.push(spec);
-        if TicketTypeSpec::resolve_all(&types, &layout.map, currency).is_err() {
+        if let Err(error) = TicketTypeSpec::resolve_all(&types, &layout.map, currency) {
             types.pop();
-            wrong.insert(field, PlannerFieldError::Text);
+            let is_condition = Problem::from(error).field() == Some("condition");
+            wrong.insert(if is_condition { format!("{field}-condition") } else { field }, PlannerFieldError::Text);
         }
     }
-    // Rows refer to saved types by position, so a rejected form must not change the list.
-    if wrong.is_empty() {
-        context.outline.ticket_types = types;
-    }
+    context.outline.ticket_types = types;
 }
 
-/// A form without these fields keeps the saved limits.
-fn read_limits(
+/// Reads all of a row but its prices. `saved` is the type that the row showed, unless it has got another name.
+fn read_settings(
     context: &PlannerContext,
     form: &Form,
     row: usize,
-    spec: &mut TicketTypeSpec,
+    saved: Option<&TicketTypeSpec>,
     wrong: &mut PlannerErrors,
-) {
-    let [quota, until] = limit_fields(row);
-    if !(form.has(&quota) || form.has(&until)) || spec.name.is_empty() {
-        return;
+) -> TicketTypeSpec {
+    let input = |name: &str| format!("type-{row}-{name}");
+    let typed = typed_row(context, form, row);
+    let audience = AUDIENCES.iter().find(|(name, _)| *name == typed.audience).map(|(_, audience)| *audience);
+    if audience.is_none() {
+        wrong.insert(input("audience"), PlannerFieldError::Needed);
     }
-    spec.quota = (!form.text(&quota).is_empty()).then(|| parse_number_field(form, &quota, QUOTA_MAX, wrong));
-    let saved = Vec::from_iter(spec.until.take());
-    if form.text(&until).is_empty() {
-        return;
-    }
-    match context.clock().parse(form.text(&until), form.text(&format!("{until}-which")), &saved) {
-        Ok(at) if at > context.now || saved.contains(&at) => spec.until = Some(at),
-        Ok(_) => wrong.extend([(until, PlannerFieldError::Passed)]),
-        Err(error) => wrong.extend([(until, error)]),
-    }
-}
-
-fn limit_fields(row: usize) -> [String; 2] {
-    ["quota", "until"].map(|name| format!("type-{row}-{name}"))
-}
-
-/// The saved types and the empty rows.
-pub(super) fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
-    let Some(layout) = context.layout.as_ref() else { return Vec::new() };
-    let saved = &context.outline.ticket_types;
-    let view = |row: usize| {
-        let price = |(at, category): (usize, &vestibule_engine::Category)| {
-            let price = saved.get(row).and_then(|spec| spec.prices.get(&category.name));
-            let text = || price.map(|&price| decimal(price)).unwrap_or_default();
-            submitted_or_saved(form, &format!("type-{row}-price-{at}"), text)
-        };
-        let name = || saved.get(row).map(|spec| spec.name.clone()).unwrap_or_default();
-        let spec = saved.get(row);
-        let [quota, until] = limit_fields(row);
-        let saved_quota = spec.and_then(|spec| spec.quota).map(|quota| quota.to_string());
-        let saved_until = spec.and_then(|spec| spec.until).map(|at| context.clock().format(at));
-        PlannedTypeRow {
-            name: submitted_or_saved(form, &format!("type-{row}"), name),
-            prices: layout.map.categories.iter().enumerate().map(price).collect(),
-            quota: submitted_or_saved(form, &quota, || saved_quota.unwrap_or_default()),
-            until: submitted_or_saved(form, &until, || saved_until.unwrap_or_default()),
-            saved: spec.map(|spec| saved_type(spec, context.outline.effective_time_zone(&context.venues))),
-        }
+    let mut spec = TicketTypeSpec {
+        name: typed.name,
+        condition: typed.condition,
+        audience: audience.unwrap_or_default(),
+        is_retired: saved.is_some_and(|saved| saved.is_retired),
+        ..TicketTypeSpec::default()
     };
-    (0..TICKET_TYPES_MAX.min(saved.len() + NEW_ROWS)).map(view).collect()
-}
-
-/// The fields of the saved types, for detecting concurrent edits.
-pub(super) fn fields(context: &PlannerContext) -> Vec<Field> {
-    let mut fields = Vec::new();
-    for (row, it) in rows(context, None).into_iter().take(context.outline.ticket_types.len()).enumerate() {
-        fields.push(Field::new(&format!("type-{row}"), &it.name).of_group(format!("#{}", row + 1)));
-        for (name, value) in limit_fields(row).iter().zip([&it.quota, &it.until]) {
-            fields.push(Field::new(name, value).of_group(it.name.clone()));
-        }
-        let categories = context.layout.iter().flat_map(|layout| &layout.map.categories);
-        for (at, (category, price)) in categories.zip(&it.prices).enumerate() {
-            let group = format!("{}, {}", it.name, category.name);
-            fields.push(Field::new(&format!("type-{row}-price-{at}"), price).of_group(group));
+    // The API allows numbers that the form does not, such as a quota of 0.
+    let mut number = |name: &str, max: u32, saved: Option<u32>| match form.text(&input(name)) {
+        "" => None,
+        text if text == text_of(saved) => saved,
+        _ => Some(parse_number_field(form, &input(name), max, wrong)),
+    };
+    spec.quota = number("quota", QUOTA_MAX, saved.and_then(|saved| saved.quota));
+    spec.per_order_max = number("max", SEATS_PER_HOLD_MAX, saved.and_then(|saved| saved.per_order_max));
+    if !typed.tax.is_empty() {
+        spec.tax_rate = typed.tax.trim_end_matches(['%', ' ']).parse::<TaxPercent>().ok().map(Into::into);
+        wrong.extend(spec.tax_rate.is_none().then(|| (input("tax"), PlannerFieldError::Tax)));
+    }
+    let clock = context.clock();
+    spec.until = saved.and_then(|saved| saved.until).filter(|&at| clock.format(at) == typed.until);
+    if spec.until.is_none() && !typed.until.is_empty() {
+        match clock.parse(&typed.until, form.text(&input("until-which")), &[]) {
+            Ok(at) if at > context.now => spec.until = Some(at),
+            Ok(_) => wrong.extend([(input("until"), PlannerFieldError::Passed)]),
+            Err(error) => wrong.extend([(input("until"), error)]),
         }
     }
-    fields
+    // A form without this input gets the API's default. An answer that equals the default is not stored.
+    let is_tier = typed.tier == "yes";
+    if form.has(&input("tier")) && is_tier != spec.is_sold_as_tier() {
+        spec.is_tier = Some(is_tier);
+    }
+    let was_tier = saved.is_some_and(|saved| saved.is_tier == Some(true) && saved.limits() == TypeLimits::default());
+    let lacks_limits = typed.quota.is_empty() && typed.until.is_empty() && !was_tier;
+    if is_tier && (lacks_limits || spec.audience != TicketAudienceName::Anybody) {
+        wrong.insert(input("tier"), PlannerFieldError::Tier);
+    }
+    spec
 }
 
 /// Adds a seat list's types to the draft, or replaces the prices of those with the same name. Call this after setting

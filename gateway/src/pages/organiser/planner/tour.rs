@@ -2,11 +2,10 @@
 //! or a ballot.
 
 use super::context::PlannerContext;
-use super::schedule::DEFAULT_PREQUEUE_LEAD;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::shared::form::Form;
-use crate::services::{BALLOT_TURN_DEFAULT, RoundPlan, SaleChange, TourChoice, TourPlan};
+use crate::services::{BALLOT_TURN_DEFAULT, RoundPlan, SUGGESTED_PREQUEUE_LEAD, SaleChange, TourChoice, TourPlan};
 use vestibule_engine::{Gate, Method, Sale, SaleAudience, SalePatch, ShowtimeId, Timestamp, TourId, TourLimit};
 use vestibule_web::Words;
 use vestibule_web::views::{PlannerFieldError, ReviewStep};
@@ -84,7 +83,7 @@ fn parse_general_sale(
     let Some(opens_at) = parse_general_opening(context, form, errors) else { return Ok(None) };
     let lead = match (presale.prequeue_at, presale.opens_at) {
         (Some(joins), Some(opens)) => (opens - joins).0,
-        _ => DEFAULT_PREQUEUE_LEAD,
+        _ => SUGGESTED_PREQUEUE_LEAD.0,
     };
     let settings = SalePatch {
         method: Some(Method::Draw),

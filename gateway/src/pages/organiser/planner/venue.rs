@@ -5,10 +5,11 @@ use super::{currency, drawing, questions, ticket_types};
 use crate::cache::Layout;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::local_time::{VenueTimeZone, ZONES};
 use crate::pages::shared::view_models::moment;
-use crate::services::{AppState, NewVenue, VenueFile, parse_venue_file};
+use crate::services::{AppState, ListedPrices, NewVenue, VenueFile, parse_venue_file};
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::future::join_all;
@@ -19,7 +20,7 @@ use vestibule_engine::{
     AREA_CAPACITY_MAX, Currency, Money, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatMap, VenueDetails,
     VenueId,
 };
-use vestibule_seatlist::{CategoryPrice, ListedTicketType};
+use vestibule_seatlist::CategoryPrice;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{
     ChosenVenue, Drawing, Moment, PlanNote, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
@@ -32,6 +33,22 @@ const COUNTED_MAX: usize = 20;
 /// How many warnings about a file are saved.
 const NOTES_MAX: usize = 20;
 
+/// The other inputs describe a new venue, and have no saved values.
+pub(super) fn field(saved: &PlannerContext) -> Field {
+    let venue = saved.outline.venue.map(|venue| venue.to_string()).unwrap_or_default();
+    let name = saved.layout.as_ref().map(|layout| layout.name.clone()).unwrap_or_default();
+    Field::text("house", &venue).labelled("plan-house").shown_as(name)
+}
+
+/// The id of a venue, `file` or `made`. Filling in one of the options selects it.
+pub(super) fn chosen_source<'a>(form: &'a Form, file: &[u8]) -> &'a str {
+    match form.text("house") {
+        "" if !file.is_empty() => "file",
+        "" if !form.text("seats").is_empty() || !form.text("standing").is_empty() => "made",
+        source => source,
+    }
+}
+
 pub(super) async fn apply_form(
     context: &mut PlannerContext,
     form: &Form,
@@ -42,28 +59,31 @@ pub(super) async fn apply_form(
     let before = context.clock();
     let known = context.venues.iter().map(|known| known.venue).find(|venue| venue.to_string() == form.text("house"));
     if let Some(venue) = known {
-        context.outline.notes.clear();
-        set_venue(context, venue, &before).await?;
+        if context.outline.venue != Some(venue) {
+            context.outline.notes.clear();
+            set_venue(context, venue, &before).await?;
+            let listed = context.app.catalogue.get_listed_prices(context.caller, venue).await?;
+            suggest_prices(context, listed);
+        }
         return Ok(wrong);
     }
-    let Some(parsed) = parse_new_venue(&context.app, form, file, page, &mut wrong).await? else { return Ok(wrong) };
-    let venue = find_or_create(&context.app, context.caller, form, &context.venues, parsed.details, parsed.map).await?;
+    let Some(mut parsed) = parse_new_venue(&context.app, form, file, page, &mut wrong).await? else { return Ok(wrong) };
+    let venue = find_or_create(&context.app, context.caller, form, &context.venues, &mut parsed).await?;
     context.venues = context.app.catalogue.list_own_venues(context.caller).await?;
     context.outline.notes = parsed.notes.into_iter().map(|note| [note.place, note.message]).collect();
     set_venue(context, venue, &before).await?;
-    set_prices(context, &parsed.prices);
-    ticket_types::import(context, &parsed.types);
+    set_prices(context, &parsed.prices.full_prices);
+    ticket_types::import(context, &parsed.prices.ticket_types);
     Ok(wrong)
 }
 
 /// A new venue as a form describes it.
 pub(in crate::pages::organiser) struct ParsedVenue {
-    pub(in crate::pages::organiser) details: NewVenue,
-    pub(in crate::pages::organiser) map: SeatMap,
+    details: NewVenue,
+    map: Arc<SeatMap>,
     /// Warnings about its file.
     pub(in crate::pages::organiser) notes: Vec<PlanNote>,
-    prices: Vec<CategoryPrice>,
-    types: Vec<ListedTicketType>,
+    prices: ListedPrices,
 }
 
 /// Reads a new venue from a file or from seat counts. Returns `None` after recording errors in `wrong`, or questions
@@ -76,12 +96,7 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
     wrong: &mut PlannerErrors,
 ) -> Result<Option<ParsedVenue>, Problem> {
     seen.standing_capacity = form.text("standing").to_owned();
-    let source = match form.text("house") {
-        // Filling in one of the options selects it.
-        "" if !file.is_empty() => "file",
-        "" if !form.text("seats").is_empty() || !seen.standing_capacity.is_empty() => "made",
-        source => source,
-    };
+    let source = chosen_source(form, &file);
     let pool = &app.ctx.file_pool;
     let made = match source {
         "file" if form.has("carried") => {
@@ -107,7 +122,7 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
             return Ok(None);
         }
     };
-    let FileContent { map, notes, drawing, prices, types, unanswered: open } = made;
+    let FileContent { map, notes, drawing, prices, unanswered: open } = made;
     let Some(map) = map else {
         seen.notes = notes;
         seen.drawing = drawing;
@@ -133,7 +148,7 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
         seen.encoded_file = file;
         return Ok(None);
     }
-    Ok(Some(ParsedVenue { details: new, map, notes, prices, types }))
+    Ok(Some(ParsedVenue { details: new, map: Arc::new(map), notes, prices }))
 }
 
 /// The number of seats and places for sale in each venue. Only for the newest venues, since each must be loaded.
@@ -146,10 +161,21 @@ async fn count_seats(app: &AppState, venues: &[VenueDetails]) -> BTreeMap<VenueI
     join_all(asked).await.into_iter().flatten().collect()
 }
 
-/// Sets the venue. Planned times keep their local hour in its time zone.
+/// The city of the chosen venue.
+fn venue_city(context: &PlannerContext) -> &str {
+    context.venues.iter().find(|it| Some(it.venue) == context.outline.venue).map_or("", |venue| venue.city.as_str())
+}
+
+/// Sets the venue. Planned times keep their local hour in its time zone, and an event without a city of its own gets the
+/// venue's.
 async fn set_venue(context: &mut PlannerContext, venue: VenueId, before: &VenueTimeZone) -> Result<(), Problem> {
     let layout = context.app.ctx.cache.layout(venue).await?;
+    let follows_venue = context.outline.event.city.is_empty() || context.outline.event.city == venue_city(context);
     context.outline.set_venue(venue, &layout);
+    let city = venue_city(context).to_owned();
+    if follows_venue && !city.is_empty() {
+        context.outline.event.city = city;
+    }
     context.layout = Some(layout);
     let clock = context.clock();
     let outline = &mut context.outline;
@@ -159,23 +185,60 @@ async fn set_venue(context: &mut PlannerContext, venue: VenueId, before: &VenueT
     Ok(())
 }
 
-/// Creates the venue unless an identical one is `known`, so that uploading a file twice creates no duplicate.
+/// Creates the venue unless an identical one is `known`, so that uploading a file twice creates no duplicate. Either
+/// way, the venue gets the file's prices.
 pub(in crate::pages::organiser) async fn find_or_create(
     app: &AppState,
     caller: Caller,
     form: &Form,
     known: &[VenueDetails],
-    new: NewVenue,
-    map: SeatMap,
+    parsed: &mut ParsedVenue,
 ) -> Result<VenueId, Problem> {
+    let venue = match find_identical(app, known, parsed).await? {
+        Some(venue) => venue,
+        None => {
+            let map = Arc::clone(&parsed.map);
+            app.catalogue.create_venue(caller, &form.key.step("venue"), parsed.details.clone(), map).await?.value.0
+        }
+    };
+    if !app.catalogue.set_listed_prices(caller, &form.key.step("prices"), venue, &parsed.prices).await? {
+        let message = "there are too many prices to suggest them for later events".to_owned();
+        parsed.notes.push(PlanNote { place: "the file".to_owned(), message });
+    }
+    Ok(venue)
+}
+
+async fn find_identical(
+    app: &AppState,
+    known: &[VenueDetails],
+    parsed: &ParsedVenue,
+) -> Result<Option<VenueId>, Problem> {
+    let new = &parsed.details;
     for venue in known {
         let is_in_city = venue.city == new.city || new.city.is_empty();
         let is_alike = venue.name == new.name && is_in_city && venue.time_zone == new.time_zone;
-        if is_alike && *app.ctx.cache.layout(venue.venue).await?.map == map {
-            return Ok(venue.venue);
+        if is_alike && app.ctx.cache.layout(venue.venue).await?.map == parsed.map {
+            return Ok(Some(venue.venue));
         }
     }
-    Ok(app.catalogue.create_venue(caller, &form.key.step("venue"), new, Arc::new(map)).await?.value.0)
+    Ok(None)
+}
+
+/// Fills in the prices of the venue's seat list that the draft lacks. Only a draft without any prices gets its concessions.
+fn suggest_prices(context: &mut PlannerContext, mut listed: ListedPrices) {
+    let outline = &context.outline;
+    let is_unpriced = outline.prices.is_empty() && outline.ticket_types.is_empty();
+    if !is_unpriced {
+        let code = outline.price_currency().map(|currency| currency.to_string());
+        listed.full_prices.retain(|it| {
+            let is_in_currency = it.price.as_ref().is_some_and(|it| it.currency.is_none() || it.currency == code);
+            is_in_currency && !outline.prices.contains_key(&it.category)
+        });
+    }
+    set_prices(context, &listed.full_prices);
+    if is_unpriced {
+        ticket_types::import(context, &listed.ticket_types);
+    }
 }
 
 /// Replaces the draft's prices with those of a seat list, and records the changes. If the list names no currency, the
@@ -217,22 +280,22 @@ struct FileContent {
     map: Option<SeatMap>,
     notes: Vec<PlanNote>,
     drawing: Option<Drawing>,
-    prices: Vec<CategoryPrice>,
-    types: Vec<ListedTicketType>,
+    prices: ListedPrices,
     /// The file's questions and the compressed file, unless all questions are answered.
     unanswered: Option<(Vec<Question>, String)>,
 }
 
 fn inspect_upload(file: &[u8], answers: &Answers) -> Result<FileContent, Problem> {
-    let VenueFile { map, prices, ticket_types: types, problems, warnings, plan, questions: asked } =
+    let VenueFile { map, prices, ticket_types, problems, warnings, plan, questions: asked } =
         parse_venue_file(file, false, answers)?;
+    let prices = ListedPrices { full_prices: prices, ticket_types };
     if problems.is_empty() {
         let is_answered = (1..=asked.len()).all(|number| answers.contains_key(&number));
         let open = if is_answered { None } else { Some((asked, questions::encode_file(file)?)) };
-        return Ok(FileContent { map, notes: notes_of(&warnings), drawing: None, prices, types, unanswered: open });
+        return Ok(FileContent { map, notes: notes_of(&warnings), drawing: None, prices, unanswered: open });
     }
     let drawing = plan.and_then(|plan| drawing::draw_invalid_plan(plan.get(), &problems));
-    Ok(FileContent { map: None, notes: notes_of(&problems), drawing, prices, types, unanswered: None })
+    Ok(FileContent { map: None, notes: notes_of(&problems), drawing, prices, unanswered: None })
 }
 
 fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {
@@ -366,6 +429,8 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
         .map(|[place, message]| PlanNote { place: place.clone(), message: message.clone() });
     let taken = if is_refused { None } else { selected_venue(context) };
     let zone = context.outline.effective_time_zone(&context.venues).unwrap_or_default().to_owned();
+    // The city that an event has from one venue says nothing about another.
+    let city = Some(&context.outline.event.city).filter(|city| *city != venue_city(context));
     VenueStep {
         notes: if is_refused { seen.notes } else { kept.collect() },
         drawing: seen.drawing,
@@ -377,7 +442,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
             context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()
         }),
         // `render_page` adds the list of venues and the drawing of the chosen one, which need further queries.
-        ..new_venue_fields(form, context.outline.event.city.clone(), zone)
+        ..new_venue_fields(form, city.cloned().unwrap_or_default(), zone)
     }
 }
 
