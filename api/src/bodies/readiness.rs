@@ -9,9 +9,16 @@ pub const READINESS_SETTING: &str = "readiness";
 
 /// The result of the readiness check. No item stops a sale from being published.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct ReadinessBody {
     /// Empty if the sale is ready.
     pub items: Vec<ReadinessItem>,
+    /// The warnings of the event's other upcoming dates and their rounds. They can be 15 seconds old.
+    #[serde(default)]
+    pub other_dates: Vec<ReadinessItem>,
+    /// The other upcoming dates that could not be checked in time. Ask again for them.
+    #[serde(default)]
+    pub unchecked_showtime_ids: Vec<ShowtimeId>,
 }
 
 /// Something that would stop or harm a sale.
@@ -28,12 +35,12 @@ pub struct ReadinessItem {
     pub showtime_id: ShowtimeId,
     /// What is wrong and what to do, in English.
     pub detail: String,
-    /// The back office page on which it is resolved or shown.
+    /// The control in the back office that resolves it, or else the page that shows it.
     pub url: String,
 }
 
 impl FromIterator<ReadinessItem> for ReadinessBody {
     fn from_iter<I: IntoIterator<Item = ReadinessItem>>(items: I) -> Self {
-        Self { items: items.into_iter().collect() }
+        Self { items: items.into_iter().collect(), ..Self::default() }
     }
 }

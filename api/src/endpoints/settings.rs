@@ -31,7 +31,7 @@ endpoints!(
     pub static GET_SELLER: Endpoint<(), (), SellerSettingsBody> =
         Endpoint::get("/api/v1/seller").for_organisation(Scope::Sales).returns(200, "The settings");
 
-    /// Lists what would stop a draft, a sale or a round.
+    /// Lists what would stop a draft, a sale or a round, and the other dates of its event.
     pub static GET_READINESS: Endpoint<ShowtimeId, (), ReadinessBody> =
         Endpoint::get("/api/v1/showtimes/{showtime}/readiness")
             .for_organisation(Scope::Sales)

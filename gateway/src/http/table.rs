@@ -159,6 +159,9 @@ async fn guard(
         if caller.organiser().is_ok() { begin_audit(&app, caller, action, &mut parts).await? } else { None };
     let (mut response, mut effects) = effects::track(next.run(Request::from_parts(parts, body))).await;
     if let Some((organisation, number)) = audit_entry {
+        if matches!(need, Some((Scope::Sales | Scope::Money, _))) {
+            app.readiness.record_change(organisation);
+        }
         effects.has_changed |=
             response.status().as_u16() < 400 && action.is_some_and(|action| STATELESS_ACTIONS.contains(&action));
         app.organisations.complete_audit_entry(organisation, number, effects).await;

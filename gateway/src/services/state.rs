@@ -116,12 +116,13 @@ impl AppState {
             readiness: ReadinessService {
                 ctx: Arc::clone(&ctx),
                 notifications: Arc::clone(&notifications),
-                queue: Arc::clone(&queue),
                 sales: Arc::clone(&sales),
                 payments: Arc::clone(&payments),
                 passes: Arc::clone(&passes),
                 drand: Default::default(),
                 probes: Default::default(),
+                probing: Default::default(),
+                results: Default::default(),
             },
             jobs: JobService {
                 ctx: Arc::clone(&ctx),

@@ -1,5 +1,6 @@
 //! The list of an organisation's showtimes, with their sales statistics.
 
+use super::readiness::row_readiness;
 use super::stats::sale_stats;
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::ServiceError;
@@ -13,6 +14,7 @@ use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, Draft, Period};
 use crate::tokens::Caller;
 use axum::response::Response;
+use futures::FutureExt;
 use futures::future::join_all;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
@@ -51,6 +53,12 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     let only = query.parsed::<EventId>("event")?;
     let period = if past { Period::Past(now) } else { Period::Current(now) };
     let (listed, pager) = with_retry(|| select_rows(app, caller, period, only, &pager)).await?;
+    // Only staff who can resolve a warning see it.
+    let mut checked = None;
+    if !past && caller.require_scope(Scope::Sales).is_ok() {
+        let ids: Vec<_> = listed.iter().flat_map(|(_, dates)| offered_ids(dates)).collect();
+        checked = Some(app.readiness.check_dates(organisation, &ids).boxed().await);
+    }
     let mut rows = Vec::new();
     let mut groups = BTreeSet::new();
     for (event, dates) in listed {
@@ -83,7 +91,8 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
             }),
             _ => None,
         };
-        rows.push(ShowtimeListRow { show: show_with_changes(lead, Some(&event)), figures, totals });
+        let readiness = checked.as_ref().and_then(|checked| row_readiness(offered_ids(&dates), checked));
+        rows.push(ShowtimeListRow { show: show_with_changes(lead, Some(&event)), figures, totals, readiness });
         groups.insert(lead.group());
     }
     let channels = join_all(groups.into_iter().map(|group| app.notifications.cached_relay_capabilities(group))).await;
@@ -93,6 +102,11 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     visit
         .render(StatusCode::OK, ShowtimeListPage { rows, past, next: None, draft_count, drafts: None, pager }, settings)
         .await
+}
+
+/// The dates that have not been replaced.
+fn offered_ids(dates: &[ShowtimeRecord]) -> Vec<ShowtimeId> {
+    dates.iter().filter(|it| it.state != ShowtimeState::Archived).map(|it| it.showtime).collect()
 }
 
 /// An event, and those of its dates that one row sums up.

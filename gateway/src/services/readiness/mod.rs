@@ -1,8 +1,9 @@
 //! The readiness check: what would stop a sale, days ahead. It only warns.
 //!
-//! `service` reads the facts of a draft or a sale, `rules` turns them into `warning`s, and `watcher` checks all upcoming
-//! sales for the metric and for `ctl status`.
+//! `service` reads the facts of a draft or a sale, `rules` turns them into `warning`s, `dates` checks many dates at a bounded
+//! cost, and `watcher` checks all upcoming sales for the metric and for `ctl status`.
 
+mod dates;
 mod rules;
 mod service;
 pub(super) mod warning;

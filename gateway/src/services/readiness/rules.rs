@@ -1,23 +1,25 @@
 //! Decides from plain facts what would stop a sale.
 
 use super::warning::Risk;
-use vestibule_engine::{Gate, Method, Sale, SaleAudience};
+use vestibule_engine::{Gate, Method, Sale, SaleAudience, ShowtimeId};
 
 /// A queue with this many seats or people should have a shard of its own.
 const LARGE_SALE: u64 = 10_000;
 const SEATS_PER_ORDER: u64 = 2;
 
-/// What the operator has set up for an organisation.
+/// What an organisation and its operator have set up.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct SiteFacts {
     pub(super) has_provider: bool,
+    /// Read only if there is no provider.
+    pub(super) has_bank_account: bool,
     pub(super) payments_per_minute: Option<u32>,
     pub(super) sends_email: bool,
     pub(super) emails_per_minute: Option<u32>,
 }
 
 /// A date's own settings.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct DateFacts {
     pub(super) has_prices: bool,
     pub(super) offers_transfers: bool,
@@ -26,6 +28,8 @@ pub(super) struct DateFacts {
     pub(super) conflict: Option<Risk>,
     /// See [`Risk::LateCodes`].
     pub(super) code_hours_min: Option<u64>,
+    /// The date that a draft copies.
+    pub(super) original: Option<ShowtimeId>,
 }
 
 /// The settings of a round, or those of a date that a round would have.
@@ -40,22 +44,25 @@ pub(super) struct QueueFacts {
     pub(super) lacks_codes: bool,
     /// Whether it is a presale, and no round or phase without codes follows.
     pub(super) lacks_general_sale: bool,
+    pub(super) phase_count: usize,
     pub(super) is_beacon_unreachable: bool,
     /// The beacon round for which the draw has waited too long.
     pub(super) overdue_round: Option<u64>,
     pub(super) wants_own_shard: bool,
     pub(super) shares_shard: bool,
+    /// One of the dates of a round.
+    pub(super) date: Option<ShowtimeId>,
 }
 
 pub(super) fn check_date(date: &DateFacts, site: &SiteFacts) -> Vec<Risk> {
     let mut risks = Vec::new();
     if date.has_prices && !site.has_provider && !date.offers_transfers {
-        risks.push(Risk::NoPaymentMethod {});
+        risks.push(Risk::NoPaymentMethod { has_account: site.has_bank_account, original: date.original });
     }
     if date.needs_email && !site.sends_email {
-        risks.push(Risk::NoEmail {});
+        risks.push(Risk::NoEmail);
     }
-    risks.extend(date.conflict);
+    risks.extend(date.conflict.clone());
     risks.extend(date.code_hours_min.map(|hours| Risk::LateCodes { hours }));
     risks
 }
@@ -64,21 +71,21 @@ pub(super) fn check_queue(queue: &QueueFacts, site: &SiteFacts) -> Vec<Risk> {
     let mut risks = Vec::new();
     risks.extend(queue.overdue_round.map(|round| Risk::DrawOverdue { round }));
     if queue.is_beacon_unreachable {
-        risks.push(Risk::BeaconUnreachable {});
+        risks.push(Risk::BeaconUnreachable);
     }
     if queue.lacks_codes {
-        risks.push(Risk::NoAccessCodes {});
+        risks.push(Risk::NoAccessCodes);
     }
     if queue.lacks_general_sale {
-        risks.push(Risk::NoGeneralSale {});
+        risks.push(Risk::NoGeneralSale { phase_count: queue.phase_count });
     }
     if queue.gate.admits == SaleAudience::Confirmed && !site.sends_email {
-        risks.push(Risk::NoEmail {});
+        risks.push(Risk::NoEmail);
     }
     let has_queue = matches!(queue.sale.method, Method::Draw | Method::Fifo);
     let is_large = has_queue && queue.seats.max(queue.waiting) >= LARGE_SALE;
     if queue.shares_shard && (queue.wants_own_shard || is_large) {
-        risks.push(Risk::SharedShard {});
+        risks.push(Risk::SharedShard { date: queue.date });
     }
     // The winners of a ballot buy over days, and it waits for their emails.
     if has_queue && !queue.is_ballot {
@@ -101,7 +108,7 @@ mod tests {
         let site = SiteFacts { payments_per_minute: Some(675), emails_per_minute: Some(60), ..SiteFacts::default() };
         let codes = |seats, is_ballot| {
             let queue = QueueFacts { seats, is_ballot, shares_shard: true, ..QueueFacts::default() };
-            check_queue(&queue, &site).into_iter().map(Risk::code).collect::<Vec<_>>().join(" ")
+            check_queue(&queue, &site).iter().map(Risk::code).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(codes(100, false), "");
         assert_eq!(codes(400, false), "above_email_limit");

@@ -1,9 +1,11 @@
 //! Reads the facts of a draft, a date or a round.
 
+use super::dates::{Checked, EventReadiness, ResultCache};
 use super::rules::{DateFacts, QueueFacts, SiteFacts, check_date, check_queue};
 use super::warning::{Risk, Warning};
 use crate::cache::{Showtime, Status};
 use crate::common::error::ServiceError;
+use crate::common::single_flight::SingleFlight;
 use crate::common::time_zones;
 use crate::drand::{Chain, DrandSources};
 use crate::services::context::Context;
@@ -11,19 +13,20 @@ use crate::services::notifications::NotificationService;
 use crate::services::passes::PassService;
 use crate::services::payments::PaymentService;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
-use crate::services::queue::QueueService;
 use crate::services::sales::SalesService;
 use crate::services::sales::drafts::Draft;
 use crate::services::sales::timetable::{Slot, Timetable};
 use crate::tokens::Caller;
+use futures::FutureExt;
+use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{
-    GetGroupOccupancy, GetSharedCode, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus, Sale,
-    SaleAudience, ShowtimeId, Timestamp, TourId, TypeSettings,
+    GetGroupOccupancy, GetPromoCodes, GroupId, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus,
+    Sale, SaleAudience, SettingsView, ShowtimeId, ShowtimeSettings, Timestamp, TourId,
 };
 use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
 
@@ -38,13 +41,14 @@ const DRAW_GRACE: Millis = Millis::from_secs(10);
 pub(crate) struct ReadinessService {
     pub(in crate::services) ctx: Arc<Context>,
     pub(in crate::services) notifications: Arc<NotificationService>,
-    pub(in crate::services) queue: Arc<QueueService>,
     pub(in crate::services) sales: Arc<SalesService>,
     pub(in crate::services) payments: Arc<PaymentService>,
     pub(in crate::services) passes: Arc<PassService>,
     pub(crate) drand: OnceLock<DrandSources>,
     /// By chain: when it was last asked, and whether it answered.
-    pub(in crate::services) probes: Mutex<BTreeMap<&'static str, (Instant, bool)>>,
+    pub(in crate::services) probes: Arc<Mutex<BTreeMap<&'static str, (Instant, bool)>>>,
+    pub(in crate::services) probing: SingleFlight<&'static str, bool>,
+    pub(in crate::services) results: ResultCache,
 }
 
 /// Adds warnings about a showtime. Of each kind, only the first is kept.
@@ -58,51 +62,79 @@ fn add(warnings: &mut Vec<Warning>, risks: Vec<Risk>, showtime: ShowtimeId, is_d
 
 impl ReadinessService {
     /// Checks a draft, a date or a round of the caller's organisation.
-    pub(crate) async fn check_own(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<Warning>, ServiceError> {
+    pub(crate) async fn check_own(&self, caller: Caller, id: ShowtimeId) -> Result<EventReadiness, ServiceError> {
         match self.ctx.get_own_queue(caller, id).await {
-            Err(error) if error.is_not_found() => self.check_draft(&self.sales.get_own_draft(caller, id).await?).await,
-            found => self.check_sale(&found?.1).await,
+            Err(error) if error.is_not_found() => {
+                let own = self.check_draft(&self.sales.get_own_draft(caller, id).await?).await?;
+                Ok(EventReadiness { own, ..EventReadiness::default() })
+            }
+            found => self.check_event(&found?.1).await,
         }
     }
 
-    /// Checks a date with its rounds, or a round with the other rounds and all dates.
-    pub(crate) async fn check_sale(&self, showtime: &Arc<Showtime>) -> Result<Vec<Warning>, ServiceError> {
-        let id = showtime.id();
-        let status = showtime.status_now().await?;
-        let mut warnings = Vec::new();
-        let is_over = status.view.state == QueueState::Closed && !id.is_round();
-        if is_over || showtime.info.room.is_some() || showtime.terms().cancellation.is_some() {
-            return Ok(warnings);
+    /// Checks a date with its rounds, or a round with the other rounds and all dates. Rounds come first.
+    pub(super) async fn check_sale(&self, showtime: &Arc<Showtime>) -> Result<Vec<Warning>, ServiceError> {
+        if showtime.info.room.is_some() {
+            return Ok(Vec::new());
         }
-        let site = self.site_facts(showtime.info.organisation, id).await?;
-        let mut queues = vec![id];
-        let mut dates = vec![id];
-        if let Some(tour) = status.tour() {
-            queues = tour.rounds.iter().filter(|it| it.state != QueueState::Closed).map(|it| it.round).collect();
-            if id.is_round() {
-                dates = tour.dates.iter().map(|it| it.showtime).collect();
-            }
+        let site = self.site_facts(showtime.info.organisation, showtime.group()).await?;
+        let own = self.check_one(showtime.id(), &site).await?;
+        let mut warnings = own.warnings.clone();
+        for &id in &own.related {
+            warnings.extend_from_slice(&self.check_one(id, &site).await?.warnings);
         }
-        for queue in queues {
-            let facts = self.queue_facts(&self.ctx.cache.showtime_or_round(queue).await?).await?;
-            add(&mut warnings, check_queue(&facts, &site), queue, false);
-        }
-        for date in dates {
-            let facts = self.date_facts(&self.ctx.cache.showtime(date).await?, &site).await?;
-            add(&mut warnings, check_date(&facts, &site), date, false);
-        }
+        warnings.sort_by_key(|it| !it.showtime.is_round());
         Ok(warnings)
+    }
+
+    /// Checks the settings of one date or round, and caches the result.
+    pub(super) fn check_one<'a>(
+        &'a self,
+        id: ShowtimeId,
+        site: &'a SiteFacts,
+    ) -> BoxFuture<'a, Result<Arc<Checked>, ServiceError>> {
+        async move {
+            let mut checked = Checked { warnings: Vec::new(), related: Vec::new(), read_at: Instant::now() };
+            let showtime = self.ctx.cache.showtime_or_round(id).await?;
+            let (status, view) = futures::try_join!(showtime.status_now(), self.ctx.read_settings(id))?;
+            let is_selling = status.view.state != QueueState::Closed && !view.is_cancelled;
+            if is_selling && (id.is_round() || status.tour().is_none()) {
+                let facts = self.queue_facts(id, &status, &view).await?;
+                add(&mut checked.warnings, check_queue(&facts, site), id, false);
+            }
+            if is_selling && !id.is_round() {
+                let facts = self.date_facts(&showtime, &status, &view, site).await?;
+                add(&mut checked.warnings, check_date(&facts, site), id, false);
+            }
+            if let Some(tour) = status.tour()
+                && (is_selling || id.is_round())
+            {
+                let rounds = tour.rounds.iter().filter(|it| it.state != QueueState::Closed && it.round != id);
+                checked.related.extend(rounds.map(|it| it.round));
+                if id.is_round() {
+                    checked.related.extend(tour.dates.iter().map(|it| it.showtime));
+                }
+            }
+            Ok(self.results.insert(id, checked))
+        }
+        .boxed()
     }
 
     pub(crate) async fn check_draft(&self, draft: &Draft) -> Result<Vec<Warning>, ServiceError> {
         let outline = &draft.outline;
-        let site = self.site_facts(draft.organisation, draft.id).await?;
+        let site = self.site_facts(draft.organisation, draft.id.group()).await?;
         let layout = self.sales.draft_layout(outline).await?;
         let mut date = DateFacts {
             has_prices: outline.prices.values().any(|price| price.amount > 0),
             needs_email: outline.sale.waitlist,
+            original: outline.original,
             ..DateFacts::default()
         };
+        if let Some(original) = outline.original
+            && site.has_bank_account
+        {
+            date.offers_transfers = self.ctx.read_settings(original).await?.settings.transfer_terms().is_some();
+        }
         if let (Some(layout), Some(currency), Some(&starts_at)) = (&layout, outline.currency, outline.dates.first()) {
             // Types that do not fit the plan are refused when the draft is published.
             let types = TicketTypeSpec::resolve_all(&outline.ticket_types, &layout.map, currency).unwrap_or_default();
@@ -133,74 +165,82 @@ impl ReadinessService {
         Ok(warnings)
     }
 
-    async fn site_facts(&self, organisation: OrganisationId, id: ShowtimeId) -> Result<SiteFacts, ServiceError> {
+    pub(super) async fn site_facts(
+        &self,
+        organisation: OrganisationId,
+        group: GroupId,
+    ) -> Result<SiteFacts, ServiceError> {
         let provider = self.payments.provider_capabilities(organisation);
-        let channels = self.notifications.fetch_relay_capabilities(id.group()).await?;
+        let has_provider = provider.has_page || provider.takes_tokens;
+        let channels = self.notifications.fetch_relay_capabilities(group).await?;
         Ok(SiteFacts {
-            has_provider: provider.has_page || provider.takes_tokens,
+            has_provider,
+            has_bank_account: !has_provider
+                && self.ctx.organisation_profile_field(organisation, "iban").await?.is_some(),
             payments_per_minute: provider.per_minute,
             sends_email: channels.mail && !channels.is_mail_stalled,
             emails_per_minute: site_settings::read(&self.ctx.cluster, MAIL_PER_MINUTE).await?,
         })
     }
 
-    async fn date_facts(&self, showtime: &Arc<Showtime>, site: &SiteFacts) -> Result<DateFacts, ServiceError> {
-        let status = showtime.status().await?;
+    async fn date_facts(
+        &self,
+        showtime: &Showtime,
+        status: &Status,
+        view: &SettingsView,
+        site: &SiteFacts,
+    ) -> Result<DateFacts, ServiceError> {
+        let settings = &view.settings;
         let event = self.ctx.cached_event(showtime.info.event).await?;
-        let options = showtime.options().await?;
-        let types = showtime.pricing_options().await?;
         let zone = time_zones::named(event.zone(showtime.info.venue));
-        let timetable = Timetable {
-            phases: status.sale.phases.clone(),
-            types: TypeSettings::list(&types.types, &options, &status.sale.tier_choices),
-            running_time: event.running_time(),
-            windows: options.windows.clone(),
-            transfers_until: showtime.terms().transfer.map(|terms| terms.until),
-            returns_until: showtime.return_terms().await?.map(|terms| terms.until),
-            ..Timetable::of_sale(&status.view.sale, showtime.starts_at(), zone)
-        };
+        let now = self.ctx.clock.now();
+        let mut timetable = Timetable::of_settings(settings, showtime.starts_at(), zone);
+        timetable.running_time = event.running_time();
+        // A promo code can end too early only before the sale has opened.
+        if view.has_promo_codes && settings.opens_at.is_some_and(|at| at > now) {
+            timetable = timetable.with_promo_codes(&self.ctx.cluster.read(GetPromoCodes(showtime.id())).await?, now);
+        }
         let doors = event.text(ProfileOf::Event(showtime.info.event), "doorsMinutes").and_then(|it| it.parse().ok());
-        let late = self.passes.find_late_mailing(&status, Millis::from_secs(doors.unwrap_or(0_u64) * 60)).await?;
+        let late = self.passes.find_late_mailing(status, Millis::from_secs(doors.unwrap_or(0_u64) * 60)).await?;
         Ok(DateFacts {
-            has_prices: status.view.availability.iter().any(|counts| counts.price.amount > 0),
+            has_prices: settings.prices.iter().any(|price| price.amount > 0),
             offers_transfers: !site.has_provider && self.payments.bank_transfer_deadline(showtime).await?.is_some(),
-            needs_email: status.view.sale.waitlist || status.sale.pass_rules.withholds_codes,
-            conflict: first_conflict(&timetable, self.ctx.clock.now()),
+            needs_email: settings.waitlist || status.sale.pass_rules.withholds_codes,
+            conflict: first_conflict(&timetable, now),
             code_hours_min: late.map(|it| it.hours_min),
+            original: None,
         })
     }
 
-    async fn queue_facts(&self, showtime: &Arc<Showtime>) -> Result<QueueFacts, ServiceError> {
-        let id = showtime.id();
-        let status = showtime.status_now().await?;
-        let sale = &status.view.sale;
-        let mut gates = status.sale.phases.iter().filter_map(|phase| phase.gate.as_ref()).chain([&status.sale.gate]);
-        let needs_codes = gates.any(|gate| gate.admits == SaleAudience::Invited);
-        let is_undrawn = matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue);
-        let occupancy = self.ctx.cluster.read(GetGroupOccupancy(id)).await?;
+    /// The status tells how the queue and the tour stand, which is no setting.
+    async fn queue_facts(
+        &self,
+        id: ShowtimeId,
+        status: &Status,
+        view: &SettingsView,
+    ) -> Result<QueueFacts, ServiceError> {
+        let settings = &view.settings;
+        let sale = settings.sale();
+        let needs_codes = audiences(settings).any(|admits| *admits == SaleAudience::Invited);
+        let is_undrawn = matches!(view.state, QueueState::Scheduled | QueueState::Prequeue);
+        let occupancy = if is_undrawn { self.ctx.cluster.read(GetGroupOccupancy(id)).await? } else { None };
         let reserving = id.tour().map_or(id, TourId::first_round);
         let in_tour = status.tour().map(|tour| tour.dates.iter().map(|it| u64::from(it.available)).sum());
         Ok(QueueFacts {
-            sale: sale.clone(),
-            gate: status.sale.gate.clone(),
+            gate: settings.gate(),
             is_ballot: status.ballot().is_some(),
-            seats: in_tour.unwrap_or_else(|| status.view.availability.iter().map(|it| u64::from(it.available)).sum()),
+            seats: in_tour.unwrap_or_else(|| view.availability.iter().map(|it| u64::from(it.available)).sum()),
             waiting: status.sale.queue.waiting,
-            lacks_codes: needs_codes && !self.has_access_codes(id).await?,
-            lacks_general_sale: lacks_general_sale(&status),
-            is_beacon_unreachable: is_undrawn && self.is_beacon_unreachable(sale).await,
-            overdue_round: if is_undrawn { self.overdue_round(sale) } else { None },
+            lacks_codes: needs_codes && view.access_codes == 0 && settings.shared_code.is_none(),
+            lacks_general_sale: lacks_general_sale(view, status),
+            phase_count: settings.phases.len(),
+            is_beacon_unreachable: is_undrawn && self.is_beacon_unreachable(&sale).await,
+            overdue_round: if is_undrawn { self.overdue_round(&sale) } else { None },
             wants_own_shard: occupancy.as_ref().and_then(|it| it.kept).is_some_and(|kept| kept.showtime == reserving),
-            shares_shard: is_undrawn && occupancy.is_some_and(|it| it.others > 0),
+            shares_shard: occupancy.is_some_and(|it| it.others > 0),
+            date: status.tour().and_then(|tour| tour.dates.first()).map(|it| it.showtime),
+            sale,
         })
-    }
-
-    /// Whether a sale has a personal or a shared access code.
-    async fn has_access_codes(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
-        if self.queue.get_gate(id, true).await?.codes > 0 {
-            return Ok(true);
-        }
-        Ok(self.ctx.cluster.read(GetSharedCode(id)).await?.code.is_some())
     }
 
     fn overdue_round(&self, sale: &Sale) -> Option<u64> {
@@ -219,32 +259,44 @@ impl ReadinessService {
         if let Some((_, has_answered)) = known.filter(|(at, _)| at.elapsed() < PROBE_TTL) {
             return !has_answered;
         }
-        // Requests that arrive meanwhile take the last result.
-        self.probes.lock().insert(chain.name, (Instant::now(), known.is_none_or(|(_, has_answered)| has_answered)));
-        let round = chain.round_from(Timestamp(self.ctx.clock.now().0.saturating_sub(PROBE_AGE.0)));
-        let has_answered = sources.fetch(chain, round, &self.ctx.blocking_pool).await.is_some();
-        self.probes.lock().insert(chain.name, (Instant::now(), has_answered));
-        !has_answered
+        if let Some((_, has_answered)) = known {
+            // Requests that arrive meanwhile take the last result.
+            self.probes.lock().insert(chain.name, (Instant::now(), has_answered));
+        }
+        let ctx = Arc::clone(&self.ctx);
+        let probes = Arc::clone(&self.probes);
+        let sources = sources.clone();
+        // The probe goes on if its caller gives up, so that a silent server is noticed.
+        let probe = || async move {
+            let round = chain.round_from(Timestamp(ctx.clock.now().0.saturating_sub(PROBE_AGE.0)));
+            let has_answered = sources.fetch(chain, round, &ctx.blocking_pool).await.is_some();
+            probes.lock().insert(chain.name, (Instant::now(), has_answered));
+            Ok(has_answered)
+        };
+        !self.probing.join(chain.name, probe).await.unwrap_or(false)
     }
 }
 
 fn first_conflict(timetable: &Timetable, now: Timestamp) -> Option<Risk> {
-    let page = match timetable.conflicts(now).first()?.slot {
-        Slot::Phase(_) => "/phases",
-        Slot::TypeEnd(_) => "/pricing",
-        Slot::DayFrom(_) | Slot::DayUntil(_) => "/days",
-        _ => "/sale",
+    let conflict = *timetable.conflicts(now).first()?;
+    let promo_code = match conflict.slot {
+        Slot::PromoEnd(index) => timetable.promo_ends.get(index).map(|it| it.code.clone()),
+        _ => None,
     };
-    Some(Risk::TimetableConflict { page })
+    Some(Risk::TimetableConflict { conflict, promo_code })
+}
+
+/// Who may buy now, and in each phase that changes it before the sale closes.
+fn audiences(settings: &ShowtimeSettings) -> impl Iterator<Item = &SaleAudience> {
+    let phases = settings.phases.iter().filter(|it| settings.closes_at.is_none_or(|end| it.starts_at < end));
+    phases.filter_map(|it| Some(&it.gate.as_ref()?.admits)).chain([&settings.admits])
 }
 
 /// A sale for invited guests is no presale unless its phase or round has a name.
-fn lacks_general_sale(status: &Status) -> bool {
+fn lacks_general_sale(view: &SettingsView, status: &Status) -> bool {
     let is_public = |admits: &SaleAudience| *admits != SaleAudience::Invited;
-    let name = status.round().map_or(&status.sale.phase_name, |round| &round.name);
-    let mut phase_gates = status.sale.phases.iter().filter_map(|phase| phase.gate.as_ref());
+    let name = view.round.as_ref().map_or(&view.settings.phase_name, |round| &round.name);
     let is_general = |round: &RoundStatus| is_public(&round.gate.admits);
     let has_general_round = status.tour().is_some_and(|tour| tour.rounds.iter().any(is_general));
-    let has_general_sale = has_general_round || phase_gates.any(|gate| is_public(&gate.admits));
-    !is_public(&status.sale.gate.admits) && !name.is_empty() && !has_general_sale
+    !name.is_empty() && !has_general_round && !audiences(&view.settings).any(is_public)
 }

@@ -1,31 +1,42 @@
 //! One finding of the readiness check: who must act, and where.
 
 use crate::common::site::Site;
-use serde::Serialize;
+use crate::services::sales::timetable::{Conflict, Slot};
 use vestibule_api::bodies::readiness::ReadinessItem;
-use vestibule_engine::ShowtimeId;
+use vestibule_engine::{PHASES_MAX, ShowtimeId};
 
 /// What is wrong. Pages show the messages `ready-{code}` and `ready-{code}-next`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(untagged)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Risk {
-    NoPaymentMethod {},
-    NoAccessCodes {},
-    NoGeneralSale {},
-    BeaconUnreachable {},
+    NoPaymentMethod {
+        /// Whether the organisation has saved a bank account.
+        has_account: bool,
+        /// For the draft of a copy: the date whose terms of bank transfers it will get.
+        original: Option<ShowtimeId>,
+    },
+    NoAccessCodes,
+    NoGeneralSale {
+        /// The number of upcoming phases.
+        phase_count: usize,
+    },
+    BeaconUnreachable,
     DrawOverdue {
         round: u64,
     },
     TimetableConflict {
-        /// The date's page that has the time.
-        page: &'static str,
+        conflict: Conflict,
+        /// The promo code whose end it is.
+        promo_code: Option<String>,
     },
-    NoEmail {},
+    NoEmail,
     /// The codes should appear at least this many hours before the start.
     LateCodes {
         hours: u64,
     },
-    SharedShard {},
+    SharedShard {
+        /// For a round: one of its dates, whose settings reserve the capacity for the whole tour.
+        date: Option<ShowtimeId>,
+    },
     AbovePaymentLimit {
         rate: u32,
         max: u32,
@@ -36,7 +47,7 @@ pub(crate) enum Risk {
     },
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Warning {
     pub(crate) risk: Risk,
     /// The draft, date or round that it concerns.
@@ -45,52 +56,52 @@ pub(crate) struct Warning {
 }
 
 impl Risk {
-    pub(crate) const fn code(self) -> &'static str {
+    pub(crate) const fn code(&self) -> &'static str {
         match self {
-            Self::NoPaymentMethod {} => "no_payment_method",
-            Self::NoAccessCodes {} => "no_access_codes",
-            Self::NoGeneralSale {} => "no_general_sale",
-            Self::BeaconUnreachable {} => "beacon_unreachable",
+            Self::NoPaymentMethod { .. } => "no_payment_method",
+            Self::NoAccessCodes => "no_access_codes",
+            Self::NoGeneralSale { .. } => "no_general_sale",
+            Self::BeaconUnreachable => "beacon_unreachable",
             Self::DrawOverdue { .. } => "draw_overdue",
             Self::TimetableConflict { .. } => "timetable_conflict",
-            Self::NoEmail {} => "no_email",
+            Self::NoEmail => "no_email",
             Self::LateCodes { .. } => "late_codes",
-            Self::SharedShard {} => "shared_shard",
+            Self::SharedShard { .. } => "shared_shard",
             Self::AbovePaymentLimit { .. } => "above_payment_limit",
             Self::AboveEmailLimit { .. } => "above_email_limit",
         }
     }
 
-    const fn actor(self) -> &'static str {
+    const fn actor(&self) -> &'static str {
         match self {
-            Self::NoPaymentMethod {} | Self::BeaconUnreachable {} | Self::NoEmail {} | Self::SharedShard {} => {
+            Self::NoPaymentMethod { .. } | Self::BeaconUnreachable | Self::NoEmail | Self::SharedShard { .. } => {
                 "operator"
             }
             _ => "organiser",
         }
     }
 
-    fn detail(self) -> String {
+    fn detail(&self) -> String {
         match self {
-            Self::NoPaymentMethod {} => {
+            Self::NoPaymentMethod { .. } => {
                 "nobody can pay: connect a payment account with the gateways' --payments, or have the organiser offer bank transfers".to_owned()
             }
-            Self::NoAccessCodes {} => "buyers need an access code, and there is none: create or import codes".to_owned(),
-            Self::NoGeneralSale {} => "no general sale follows the presale: schedule one".to_owned(),
-            Self::BeaconUnreachable {} => {
+            Self::NoAccessCodes => "buyers need an access code, and there is none: create or import codes".to_owned(),
+            Self::NoGeneralSale { .. } => "no general sale follows the presale: schedule one".to_owned(),
+            Self::BeaconUnreachable => {
                 "the draw needs drand, which a gateway cannot reach: set or check --drand-url on every gateway".to_owned()
             }
             Self::DrawOverdue { round } => {
                 format!("the draw is waiting for beacon round {round}: enter it on the dashboard, or with `vestibule ctl beacon`")
             }
             Self::TimetableConflict { .. } => {
-                "a phase, tier, deadline or entry day does not fit the times of the sale: correct it".to_owned()
+                "a phase, tier, promo code, deadline or entry day does not fit the times of the sale: correct it".to_owned()
             }
-            Self::NoEmail {} => "the sale depends on email, and none is sent: start a relay with [mail]".to_owned(),
+            Self::NoEmail => "the sale depends on email, and none is sent: start a relay with [mail]".to_owned(),
             Self::LateCodes { hours } => {
                 format!("the entry codes would not all be emailed when the doors open: show them {hours} h before the start")
             }
-            Self::SharedShard {} => {
+            Self::SharedShard { .. } => {
                 "this large sale shares its shard with others: add a shard, so that the organiser can use dedicated capacity".to_owned()
             }
             Self::AbovePaymentLimit { rate, max } => {
@@ -104,26 +115,52 @@ impl Risk {
 }
 
 impl Warning {
-    /// The back office page on which it is resolved or shown.
+    /// The control that resolves it, or else the place that shows it.
     pub(crate) fn path(&self) -> String {
         let id = self.showtime;
-        let showtime = |page: &str| format!("/organiser/showtimes/{id}{page}");
-        let draft = |step: &str| format!("/organiser/drafts/{id}/{step}");
-        match (self.risk, id.tour()) {
-            (Risk::NoPaymentMethod {}, _) => "/organiser/money".to_owned(),
-            (Risk::NoEmail {}, _) => "/organiser/mail".to_owned(),
-            (Risk::TimetableConflict { .. }, _) if self.is_draft => draft("prices"),
-            (Risk::BeaconUnreachable {}, _) if self.is_draft => draft("schedule"),
-            _ if self.is_draft => draft("limits"),
-            (Risk::NoAccessCodes {}, _) => showtime("/entry"),
-            (Risk::NoGeneralSale {} | Risk::BeaconUnreachable {}, Some(tour)) => format!("/organiser/tours/{tour}"),
-            (Risk::NoGeneralSale {}, _) => showtime("/phases"),
-            (Risk::TimetableConflict { page }, _) => showtime(page),
-            (Risk::LateCodes { .. }, _) => showtime("/resale"),
-            (Risk::SharedShard {}, _) if !id.is_round() => showtime("/sale#rush"),
-            (Risk::AbovePaymentLimit { .. } | Risk::AboveEmailLimit { .. }, _) => showtime("#rate"),
-            _ => showtime(""),
-        }
+        self.control_path().unwrap_or_else(|| match self.is_draft {
+            true => format!("/organiser/drafts/{id}/review#readiness"),
+            false => format!("/organiser/showtimes/{id}#readiness"),
+        })
+    }
+
+    /// The page and anchor of the control that resolves it. `None` if only the operator can.
+    pub(crate) fn control_path(&self) -> Option<String> {
+        let id = self.showtime;
+        let page_of = |id: ShowtimeId, page: &str| format!("/organiser/showtimes/{id}{page}");
+        let page = |page: &str| page_of(id, page);
+        let step = |step: &str| format!("/organiser/drafts/{id}/{step}");
+        Some(match self.risk {
+            Risk::NoPaymentMethod { has_account: false, .. } => "/organiser/money#bank".to_owned(),
+            Risk::NoPaymentMethod { original: Some(original), .. } => page_of(original, "/sale#transfers"),
+            Risk::NoPaymentMethod { .. } if self.is_draft => step("review#transfers"),
+            Risk::NoPaymentMethod { .. } => page("/sale#transfers"),
+            Risk::NoAccessCodes => page("/entry#count"),
+            Risk::NoGeneralSale { phase_count } => match id.tour() {
+                Some(tour) => format!("/organiser/tours/{tour}#name-new"),
+                None => page(&format!("/phases#name-{}", phase_count.min(PHASES_MAX - 1))),
+            },
+            Risk::BeaconUnreachable if self.is_draft => step("schedule#method"),
+            Risk::BeaconUnreachable => format!("/organiser/tours/{}#public-{id}", id.tour()?),
+            Risk::DrawOverdue { .. } => page("#beacon"),
+            Risk::TimetableConflict { promo_code: Some(ref code), .. } => {
+                let code: String = form_urlencoded::byte_serialize(code.as_bytes()).collect();
+                page(&format!("/pricing?code={code}#promo-until"))
+            }
+            Risk::TimetableConflict { conflict, .. } if self.is_draft => match conflict.slot {
+                Slot::TypeEnd(index) => step(&format!("prices#type-{index}-until")),
+                _ => step("schedule#closes"),
+            },
+            Risk::TimetableConflict { conflict, .. } => page(&field_of(conflict.slot)),
+            Risk::NoEmail => return None,
+            Risk::LateCodes { .. } => page("/resale#code-hours"),
+            Risk::SharedShard { .. } if self.is_draft => step("limits#rush"),
+            Risk::SharedShard { date: Some(date) } => page_of(date, "/sale#rush"),
+            Risk::SharedShard { date: None } if id.is_round() => return None,
+            Risk::SharedShard { date: None } => page("/sale#rush"),
+            Risk::AbovePaymentLimit { .. } | Risk::AboveEmailLimit { .. } if self.is_draft => step("limits#rate"),
+            Risk::AbovePaymentLimit { .. } | Risk::AboveEmailLimit { .. } => page("#rate"),
+        })
     }
 
     pub(crate) fn body(&self, site: &Site) -> ReadinessItem {
@@ -134,5 +171,18 @@ impl Warning {
         item.detail = self.risk.detail();
         item.url = site.url(&self.path());
         item
+    }
+}
+
+/// The page and anchor of a time, below the path of its date.
+fn field_of(slot: Slot) -> String {
+    match slot {
+        Slot::Phase(index) => format!("/phases#starts-{index}"),
+        Slot::TypeEnd(index) => format!("/pricing?type={}#type-until", index + 1),
+        Slot::DayFrom(index) => format!("/days#from-{index}"),
+        Slot::DayUntil(index) => format!("/days#until-{index}"),
+        Slot::Transfers => "/sale#transfers".to_owned(),
+        Slot::Returns => "/sale#returns".to_owned(),
+        _ => "/sale#closes".to_owned(),
     }
 }
