@@ -22,7 +22,13 @@ impl SaleHints {
         let id = context.showtime.id();
         let status = &context.status;
         let mut gate = None;
-        if is_new_visitor(context) && status.stale_age().is_none() && status.view.state != QueueState::Closed {
+        // Seats that a code has unlocked need no other credentials, unless the buyer must queue for them.
+        let is_exempt = is_choosing && !context.channel_seats.is_empty();
+        if !is_exempt
+            && is_new_visitor(context)
+            && status.stale_age().is_none()
+            && status.view.state != QueueState::Closed
+        {
             gate = visit.gate_to_pass(id).boxed().await;
         }
         let has_hold = !id.is_round() && context.current_hold().is_some();

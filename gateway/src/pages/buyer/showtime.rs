@@ -48,10 +48,12 @@ pub(super) struct FormRefusal<'a> {
     pub(super) form: &'a Form,
 }
 
-/// `GET /showtimes/{id}`. With `?code=`, stores the access code in a cookie and redirects to the URL without it.
+/// `GET /showtimes/{id}`. With `?code=`, stores the access code in a cookie and redirects to the URL without it,
+/// or to that of the sale's replacement.
 pub(crate) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let Some(code) = query.text("code") else { return render_page(id, visit, &query, None, None).await };
     let app = Arc::clone(&visit.app);
+    let id = app.inventory.sale_for_code(id).boxed().await?;
     match app.inventory.channel_code_expiry(id, code).await.map_err(Problem::from) {
         Ok(until) => {
             visit.add_cookie(code_cookie(&app, id, code, until.0 / 1_000)?);

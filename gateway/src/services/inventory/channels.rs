@@ -9,7 +9,13 @@ use crate::common::validation::check_line;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use std::collections::BTreeSet;
-use vestibule_engine::{GetKeptSeats, GetPricingDetails, SeatId, ShowtimeChange, ShowtimeId, Timestamp};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    GetKeptSeats, GetPricingDetails, GetSuccession, SeatId, ShowtimeChange, ShowtimeId, Succession, Timestamp,
+};
+
+/// A code is followed through this many replacements and relocations.
+const FORMER_SALES_MAX: usize = 200;
 
 /// A channel that the caller may use. Only constructed after authorisation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -67,17 +73,39 @@ impl InventoryService {
         Ok(self.verify_code(id, code).await?.ok_or(ServiceError::NoSuchCode)?.1)
     }
 
-    /// The channel and expiry of a valid code, which may have been created for a former id of the showtime.
+    /// The sale that a code's link leads to: the last of those that replaced this one in turn, or the sale itself.
+    pub(crate) async fn sale_for_code(&self, mut id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
+        for _ in 0..FORMER_SALES_MAX {
+            let Some(successor) = self.read_succession(id).await?.successor else { break };
+            id = match self.ctx.cache.showtime(successor).await {
+                // It is still being published.
+                Err(error) if error.is_not_found() => break,
+                found => found?.id(),
+            };
+        }
+        Ok(id)
+    }
+
+    /// The channel and expiry of a valid code, which may have been created for a sale that this one replaced, or for a
+    /// former id. Revoking a channel's codes on a sale also revokes those of its predecessors.
     async fn verify_code(&self, id: ShowtimeId, code: &str) -> Result<Option<(String, Timestamp)>, ServiceError> {
-        let mut revoked_since = BTreeSet::new();
-        for id in [vec![id], self.ctx.cache.former_ids(id).await?].concat() {
+        let mut sales = vec![(id, BTreeSet::new())];
+        for _ in 0..=FORMER_SALES_MAX {
+            let Some((id, mut revoked_since)) = sales.pop() else { break };
             let options = self.ctx.cache.showtime(id).await?.options().await?;
             if let Some(valid) = self.ctx.tokens.verify_channel_code((id, &options.code_generations), code).await? {
                 return Ok(Some(valid).filter(|it| !revoked_since.contains(&it.0)));
             }
             revoked_since.extend(options.code_generations.keys().cloned());
+            let replaced = self.read_succession(id).await?.replaced;
+            sales.extend(replaced.into_iter().map(|former| (former, revoked_since.clone())));
         }
         Ok(None)
+    }
+
+    /// Anybody can send a code, so any replica answers.
+    async fn read_succession(&self, id: ShowtimeId) -> Result<Succession, ServiceError> {
+        Ok(self.ctx.cluster.ask(GetSuccession(id), Consistency::AppliedMin(0)).await?)
     }
 
     /// Revokes every code that was issued for a channel. Other gateways follow within ten seconds.

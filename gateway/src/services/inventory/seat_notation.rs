@@ -14,8 +14,10 @@ const HEADER_SEARCH_ROWS: usize = 10;
 /// The maximum number of seats across all lines, including duplicates: five times the largest venue.
 const SEATS_NAMED_MAX: usize = 1_000_000;
 
-/// Parses one selection per line: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9, 12`, or an API seat label such as
-/// `Stalls-H-7`. It also takes rows of a spreadsheet: section, row and seats, or any columns below a seat list's header.
+/// Parses one selection per line: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9, 12`, `Stalls H7`,
+/// `Stalls row H seat 7`, or an API seat label such as `Stalls-H-7`.
+///
+/// It also takes rows of a spreadsheet: section, row and seats, or any columns below a seat list's header.
 pub(crate) fn parse_seats(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ListError> {
     if let Some((number, line)) = filled_lines(text).nth(LINES_MAX) {
         return Err(ListError::new(number, None, line.trim(), "seat-lines"));
@@ -126,6 +128,11 @@ fn resolve_text(text: &str, layout: &Layout) -> Result<Vec<SeatId>, &'static str
     if meanings.is_empty() {
         meanings = interpretations(&strip_row_and_seat_words(text), layout);
     }
+    if meanings.is_empty()
+        && let Some(plain) = plain_notation(text, layout)
+    {
+        meanings = interpretations(&plain, layout);
+    }
     let meant = meanings.pop_first().ok_or("no-seats")?;
     if meanings.is_empty() { Ok(meant) } else { Err("ambiguous-seats") }
 }
@@ -203,22 +210,48 @@ pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
     })
 }
 
-/// Like [`find`], for a search field, where `C12` also names a seat.
+/// Like [`find`], for a search field, where `C12` without a section also names a seat.
 pub(crate) fn search(text: &str, layout: &Layout) -> Vec<SeatId> {
     let seats = find(text, layout);
     if !seats.is_empty() {
         return seats;
     }
-    let words =
-        text.split([' ', ',']).filter(|word| !["", "row", "seat", "reihe", "platz"].contains(&&*word.to_lowercase()));
-    let bare = Vec::from_iter(words).join(" ");
-    find(&separate_seat_number(&bare).unwrap_or(bare), layout)
+    plain_notation(text, layout).map(|plain| find(&plain, layout)).unwrap_or_default()
 }
 
-/// Turns `A15` into `A 15`.
-fn separate_seat_number(text: &str) -> Option<String> {
-    let row = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    (row.len() < text.len() && row.ends_with(char::is_alphabetic)).then(|| format!("{row} {}", &text[row.len()..]))
+/// Turns `Stalls Row B Seat 3` and `Stalls B3` into `Stalls B 3`. `None` if the text names a seat but not its row, because
+/// the number could then be read as a whole row.
+fn plain_notation(text: &str, layout: &Layout) -> Option<String> {
+    let text = text.to_lowercase().replace(',', ", ");
+    let mut words = Vec::new();
+    for word in text.split_whitespace() {
+        match word {
+            "row" | "reihe" => {}
+            "seat" | "seats" | "platz" | "plätze" => {
+                let before = words.join(" ");
+                let is_section = |section: &&Section| name_matches(&section.name, before.trim_end_matches(','));
+                let mut rows = layout.map.sections.iter().filter(is_section).flat_map(|it| &it.rows);
+                if rows.any(|row| !row.name.is_empty()) {
+                    return None;
+                }
+            }
+            _ => words.push(word),
+        }
+    }
+    Some(separate_seat_numbers(&words.join(" ")))
+}
+
+/// Turns `a15` into `a 15`, and `a15-17, 19` into `a 15-17, 19`.
+fn separate_seat_numbers(text: &str) -> String {
+    let row = text.trim_end_matches(|letter: char| letter.is_ascii_digit() || [' ', ',', '-', '–'].contains(&letter));
+    let numbers = &text[row.len()..];
+    // In `b3 4`, the row is `b3`.
+    let is_list = !numbers.replace(", ", ",").contains(' ');
+    if is_list && row.ends_with(char::is_alphabetic) && numbers.starts_with(|letter: char| letter.is_ascii_digit()) {
+        format!("{row} {numbers}")
+    } else {
+        text.to_owned()
+    }
 }
 
 /// Removes the words for row and seat from the form printed on tickets: `Stalls, row H, seat 7`.
@@ -471,6 +504,9 @@ mod tests {
             ("Stalls, row H, seat 3", "Stalls H 3"),
             ("Stalls, Reihe\u{a0}H, Platz\u{a0}3", "Stalls H 3"),
             ("stalls-h-3", "Stalls H 3"),
+            ("Stalls H3", "Stalls H 3"),
+            ("Stalls H1-3, 6", "Stalls H 1–3, 6"),
+            ("Stalls Row H Seat 3", "Stalls H 3"),
             ("Stalls H", "Stalls H 1–6"),
             ("Stalls J–K\n\nStalls H 6", "Stalls H 6; Stalls J 1, 2; Stalls K 1, 2"),
             ("Stalls", "Stalls H 1–6; Stalls J 1, 2; Stalls K 1, 2"),
@@ -484,7 +520,7 @@ mod tests {
             assert_eq!(normalise(text, &venue), meant, "{text:?}");
         }
         // Unknown and ambiguous input is rejected.
-        for text in ["Stalls H 7", "Stalls Z", "Stall", "Balcony", "Box 3 A 7", "Stalls H 1-9"] {
+        for text in ["Stalls H 7", "Stalls Z", "Stall", "Balcony", "Box 3 A 7", "Stalls H 1-9", "Box seat 7"] {
             assert_eq!(normalise(text, &venue), format!("{text}?"));
         }
         let long = "Stalls\n".repeat(LINES_MAX + 1);

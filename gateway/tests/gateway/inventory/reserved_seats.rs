@@ -252,3 +252,55 @@ async fn revoked_code_opens_no_seats() {
         assert_eq!(held.status.is_success(), works, "{}", held.json());
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn code_and_link_follow_replacements_until_they_are_revoked() {
+    let mut it = crate::sales::runs::open().await;
+    it.ok("POST ~/blocks", json!({"seats": ["Stalls-A-1"], "reason": "Press", "channel": "press"})).await;
+    let made = it.ok("POST ~/channels/press/codes", json!({})).await;
+    let link = made["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap();
+    // A sale that has buyers does not redirect by itself.
+    it.sell(json!({"seats": ["Stalls-B-1"]})).await;
+    it.replace().await;
+    it.replace().await;
+
+    let mut ann = Browser::new(&it.world);
+    assert!(ann.open(link).await.expect(200, "seats").contains("unlocked reserved seats"));
+    assert_eq!(ann.path, format!("/showtimes/{}", it.sales[2]));
+    ann.submit(&format!("{}/hold", ann.path), &[("seats", "Stalls-A-1")]).await.expect(200, "seats");
+    assert!(ann.page.contains("data-seat=\"Stalls-A-1\""), "{}", ann.page.html);
+
+    it.ok("DELETE ~/channels/press/codes", Value::Null).await;
+    assert!(Browser::new(&it.world).open(link).await.contains("This code isn’t valid"));
+    it.replace().await;
+    assert!(Browser::new(&it.world).open(link).await.contains("This code isn’t valid"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn unlocked_seats_need_no_presale_code() {
+    let it = crate::sales::runs::open().await;
+    it.ok("PATCH ~/entry", json!({"admits": "invited"})).await;
+    it.ok("POST ~/blocks", json!({"seats": ["Stalls-A-1"], "reason": "Press", "channel": "press"})).await;
+    let made = it.ok("POST ~/channels/press/codes", json!({})).await;
+    let path = format!("/showtimes/{}", it.sales[0]);
+    let mut ann = Browser::new(&it.world);
+    assert!(ann.open(&path).await.contains("data-gated"));
+
+    let page = ann.open(made["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap()).await;
+    assert!(page.contains("unlocked reserved seats") && !page.contains("data-gated"), "{}", page.html);
+    ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1")]).await.expect(200, "seats");
+    assert!(ann.page.contains("data-seat=\"Stalls-A-1\""), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn holds_take_the_notations_of_the_search_and_the_dashboard_counts_them() {
+    let it = crate::sales::runs::open().await;
+    let dashboard = format!("/organiser/showtimes/{}", it.sales[0]);
+    let holds = format!("{dashboard}/seats");
+    let mut staff = crate::support::browser::signed_in(&it.world, "Theatre Royal").await;
+    staff.open(&holds).await;
+    let page =
+        staff.submit(&holds, &[("words", "Stalls B3\nStalls Row A Seat 2"), ("reason", "Press"), ("do", "keep")]).await;
+    assert!(page.contains("Stalls A 2") && page.contains("Stalls B 3"), "{}", page.html);
+    assert!(staff.open(&dashboard).await.contains("plus 2 on hold"));
+}
