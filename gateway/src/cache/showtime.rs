@@ -267,7 +267,10 @@ impl Showtime {
     async fn fetch(&self, consistency: Consistency) -> Result<Status, ServiceError> {
         let found = self.cluster.public_status(self.id(), self.clock.now(), consistency);
         let (found, history) = futures::join!(found, self.events.history());
-        let (PublicStatus { view, sale, .. }, position) = found?.ok_or_else(no_such_showtime)?;
+        let (PublicStatus { view, mut sale, .. }, position) = found?.ok_or_else(no_such_showtime)?;
+        // Every page and API response announces the phases of this status, so it omits those that nobody can buy in.
+        let is_closed = view.state == QueueState::Closed;
+        sale.phases.retain(|it| !is_closed && view.sale.closes_at.is_none_or(|end| it.starts_at < end));
         self.refresh_terms_if_changed(&view, position.index).await?;
         let draw_seed = self.draw_seed(&view, history, position.index).await?;
         let details_version = self.details_version(&view, history);

@@ -253,7 +253,7 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
             let state = QueueViewState::Called {
                 claim_left,
                 session_seconds: secs(sale.admission.session_ttl),
-                max_seats: sale.seats_per_hold_max,
+                max_seats: sale.seats_per_hold_max.min(sale.seats_per_buyer_max),
             };
             // The sale may end or sell out before the turn does.
             (state, Some(clamped(claim_left + 1, IDLE_REFRESH_SECS)))
@@ -278,7 +278,7 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
                 seats: Some(available_count(status)),
                 claim_seconds: secs(sale.admission.claim_ttl),
                 session_seconds: secs(sale.admission.session_ttl),
-                max_seats: sale.seats_per_hold_max,
+                max_seats: sale.seats_per_hold_max.min(sale.seats_per_buyer_max),
             };
             (state, Some(renew_after))
         }

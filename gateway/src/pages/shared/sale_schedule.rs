@@ -41,10 +41,6 @@ pub(crate) async fn sale_schedule(
     let local = |at| moment(at, event.and_then(|it| it.zone(showtime.info.venue)));
     schedule.ends_at = event.and_then(|it| it.stated_end(showtime.starts_at(), showtime.info.venue)).map(local);
     if let Ok(Ok(options)) = timeout(TIMEOUT, showtime.options()).await {
-        // The cached phases may include one that has just begun.
-        let (begun, upcoming) = options.phases.split_at(options.phases.partition_point(|it| it.starts_at <= now));
-        schedule.phase.clone_from(begun.last().map_or(&options.phase_name, |it| &it.name));
-        schedule.next = upcoming.first().map(|it| PhaseStart { name: it.name.clone(), starts_at: local(it.starts_at) });
         let name = |&id: &CategoryId| Some(showtime.layout.map.category(id)?.name.clone());
         schedule.windows.extend(options.windows.iter().map(|it| EntryWindowView {
             from: local(it.from),
@@ -53,6 +49,11 @@ pub(crate) async fn sale_schedule(
         }));
     }
     if let Ok(Ok(status)) = timeout(TIMEOUT, showtime.status()).await {
+        // The cached phases may include one that has just begun.
+        let phases = &status.sale.phases;
+        let (begun, upcoming) = phases.split_at(phases.partition_point(|it| it.starts_at <= now));
+        schedule.phase.clone_from(begun.last().map_or(&status.sale.phase_name, |it| &it.name));
+        schedule.next = upcoming.first().map(|it| PhaseStart { name: it.name.clone(), starts_at: local(it.starts_at) });
         // Rounds say who can buy, which matters more than a phase's prices.
         let mut later = None;
         for round in status.tour().into_iter().flat_map(live_rounds).filter(|round| !round.name.is_empty()).rev() {

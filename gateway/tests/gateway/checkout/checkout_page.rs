@@ -50,6 +50,18 @@ fn assert_input_preserved(page: &Page) {
 }
 
 #[tokio::test(start_paused = true)]
+async fn expired_hold_shows_the_price_of_the_current_tier() {
+    let sale = Sale::new().await;
+    let early = json!({"name": "Early bird", "prices": {"Stalls": crate::support::eur(1_100)}, "quota": 5});
+    let types = format!("POST {}/ticket-types", sale.path);
+    sale.world.ok(&sale.world.organizer().await, &types, json!({"version": 0, "items": [early]})).await;
+    let (mut ann, order) = sale.at_checkout().await;
+    advance_in_steps(&sale.world, 301).await;
+    let page = ann.submit(&order, &TYPED).await.expect(410, "checkout");
+    assert!(page.contains("€11") && !page.contains("€50"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
 async fn expired_hold_offers_same_seats_again() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
