@@ -154,7 +154,8 @@ async fn buy(shared: Arc<SharedState>) -> Vec<Purchase> {
         let steps = number % 4;
         if steps > 0 {
             let order_key = key("order");
-            let place = || client.order(&guest, &hold.hold_id, "ann@example.org", &order_key);
+            let email = format!("buyer-{number}@example.org");
+            let place = || client.order(&guest, &hold.hold_id, &email, &order_key);
             let placed = shared.timed_request("order", place).await;
             if steps > 1 {
                 let pay_key = key("pay");
