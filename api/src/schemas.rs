@@ -103,10 +103,6 @@ impl Schemas {
                 visit_mut(schema, &mut require_nullable);
             }
         }
-        // This body is also a request, and released programs send it without this field.
-        if let Some(RefOr::T(Schema::Object(settings))) = found.get_mut("CounterSettings") {
-            settings.required.retain(|name| name != "reductionLimit");
-        }
         let parts = found.clone();
         found.values_mut().for_each(|schema| merge_all_of(schema, &parts));
         share_descriptions(&mut found);

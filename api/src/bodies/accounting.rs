@@ -53,11 +53,25 @@ pub struct RefundSettings {
 pub struct CounterSettings {
     /// How much they may pay out, waive and give away for one order, in whole units of its currency. `null` means four
     /// times the showtime's highest full price.
-    #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required, maximum = 100_000_000)]
     pub limit: Option<u32>,
     /// How much ticket types and a promo code may take off one order, in whole units of its currency. Tiers do not count.
-    /// `null` means no limit. A request without this field keeps the limit.
+    /// `null` means no limit.
+    #[schema(maximum = 100_000_000)]
+    pub reduction_limit: Option<u32>,
+}
+
+/// A change to the limits at the counter. Omitted fields are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct CounterSettingsPatch {
+    /// How much staff without the scope `money` may pay out, waive and give away for one order, in whole units of its
+    /// currency. `null` means four times the showtime's highest full price.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<u32>, maximum = 100_000_000)]
+    pub limit: Option<Option<u32>>,
+    /// How much ticket types and a promo code may take off one order, in whole units of its currency. Tiers do not count.
+    /// `null` means no limit.
     #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<u32>, maximum = 100_000_000)]
     pub reduction_limit: Option<Option<u32>>,
@@ -75,6 +89,20 @@ pub struct ShowtimeTax {
     #[serde(default)]
     #[schema(max_length = 200)]
     pub exemption_note: String,
+}
+
+/// A change to a showtime's own tax rate. Omitted fields are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct ShowtimeTaxPatch {
+    /// `null` means the organisation's rate, and removes the note. Ticket types with a rate of their own keep it.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<TaxPercent>)]
+    pub rate: Option<Option<TaxPercent>>,
+    /// Why no VAT is charged. Rate 0 requires it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 200)]
+    pub exemption_note: Option<String>,
 }
 
 /// A postal address in fields.

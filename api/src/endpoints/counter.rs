@@ -1,7 +1,8 @@
 //! The endpoints for counter.
 
 use crate::bodies::accounting::{
-    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, RefundSettings, WriteOffInput,
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, CounterSettingsPatch, OrderBalanceBody,
+    RefundSettings, WriteOffInput,
 };
 use crate::bodies::counter::{
     ComplimentarySaleInput, CounterQuoteInput, CounterSaleInput, ExchangeInput, ExchangeQuoteBody, ExchangeQuoteInput,
@@ -205,8 +206,8 @@ endpoints!(
             .for_organisation(Scope::Money)
             .returns_variant::<CounterSettings>(200, "The settings");
 
-    /// Sets the limit for clerks.
-    pub static CHANGE_COUNTER_SETTINGS: Endpoint<(), CounterSettings, Tolerant<CounterSettings>> =
+    /// Changes the limits for clerks.
+    pub static CHANGE_COUNTER_SETTINGS: Endpoint<(), CounterSettingsPatch, Tolerant<CounterSettings>> =
         Endpoint::patch("/api/v1/counter-settings")
             .for_organisation(Scope::Money)
             .audited_as("seller")

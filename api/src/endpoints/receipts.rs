@@ -1,6 +1,6 @@
 //! The endpoints for receipts.
 
-use crate::bodies::accounting::ShowtimeTax;
+use crate::bodies::accounting::{ShowtimeTax, ShowtimeTaxPatch};
 use crate::bodies::receipts::{BillingAddressInput, OrderReceiptsBody, TaxReceiptList, TaxSettingsBody, TaxTermsInput};
 use crate::bodies::tolerant::Tolerant;
 use crate::code::Code;
@@ -37,7 +37,7 @@ endpoints!(
             .returns_variant::<ShowtimeTax>(200, "The rate");
 
     /// Sets the rate of a showtime's future receipts.
-    pub static CHANGE_SHOWTIME_TAX: Endpoint<ShowtimeId, ShowtimeTax, Tolerant<ShowtimeTax>> =
+    pub static CHANGE_SHOWTIME_TAX: Endpoint<ShowtimeId, ShowtimeTaxPatch, Tolerant<ShowtimeTax>> =
         Endpoint::patch("/api/v1/showtimes/{showtime}/tax")
             .for_organisation(Scope::Money)
             .audited_as("tax")

@@ -16,6 +16,7 @@ pub(crate) mod limits;
 pub(crate) mod list_error;
 pub(crate) mod metrics;
 pub(crate) mod node_control;
+pub(crate) mod optimistic;
 pub(crate) mod promo_guesses;
 pub(crate) mod retry_after;
 pub(crate) mod secret;

@@ -6,7 +6,7 @@ use crate::http::body::read_body;
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::responses::{ApiResult, Reply, json, no_content, replayed};
-use crate::services::{AppState, PICTURE_FIELD, VenueChange, WriteResult};
+use crate::services::{AppState, PICTURE_FIELD, ProfilePatch, VenueChange, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::IntoResponse;
@@ -92,7 +92,7 @@ pub(super) async fn change_facts(
     Body(patch): Body<FactsPatch>,
 ) -> ApiResult<FactsBody> {
     let event = app.catalogue.get_own_event(caller, id).await?;
-    let written = app.catalogue.update_event_profile(event, &key, &patch.texts()).await?;
+    let written = app.catalogue.update_event_profile(event, &key, &ProfilePatch::new(patch.texts())).await?;
     let body = FactsBody::new(&app.catalogue.get_event_profile(event).await?);
     Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
 }
@@ -106,7 +106,11 @@ pub(super) async fn set_facts(
 ) -> ApiResult<()> {
     Ok(empty_response(
         &app.catalogue
-            .update_event_profile(app.catalogue.get_own_event(caller, id).await?, &key, &input.texts())
+            .update_event_profile(
+                app.catalogue.get_own_event(caller, id).await?,
+                &key,
+                &ProfilePatch::new(input.texts()),
+            )
             .await?,
     ))
 }
@@ -175,7 +179,9 @@ pub(super) async fn change_seller(
     Body(input): Body<SellerInput>,
 ) -> ApiResult<()> {
     let organisation = caller.organiser()?.organisation()?;
-    Ok(empty_response(&app.catalogue.update_seller_profile(caller, organisation, &key, &input.texts()).await?))
+    Ok(empty_response(
+        &app.catalogue.update_seller_profile(caller, organisation, &key, &ProfilePatch::new(input.texts())).await?,
+    ))
 }
 
 fn empty_response(written: &WriteResult<()>) -> Reply<()> {

@@ -4,19 +4,19 @@ use super::orders::order_response;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::responses::{ApiResult, json, replayed};
-use crate::services::{AppState, COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD};
+use crate::services::{AppState, COUNTER_LIMIT_FIELD, ProfilePatch, REDUCTION_LIMIT_FIELD};
 use crate::tokens::Caller;
 use axum::extract::State;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::accounting::{
-    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, RefundSettings, ShowtimeTax,
-    WriteOffInput,
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, CounterSettingsPatch, OrderBalanceBody,
+    RefundSettings, ShowtimeTax, ShowtimeTaxPatch, WriteOffInput,
 };
 use vestibule_api::bodies::orders::OrderBody;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_api::bodies::tolerant::Tolerant;
-use vestibule_engine::{OrderId, ShowtimeId};
+use vestibule_engine::{OrderId, Patch, SettingValue, ShowtimeId};
 
 pub(super) async fn show_balance(
     State(app): State<Arc<AppState>>,
@@ -63,8 +63,7 @@ pub(super) async fn show_counter_settings(
 ) -> ApiResult<Tolerant<CounterSettings>> {
     let profile = app.catalogue.get_seller_profile(caller).await?;
     let limit = |field| profile.get(field).and_then(|it| it.parse().ok());
-    let body =
-        CounterSettings { limit: limit(COUNTER_LIMIT_FIELD), reduction_limit: Some(limit(REDUCTION_LIMIT_FIELD)) };
+    let body = CounterSettings { limit: limit(COUNTER_LIMIT_FIELD), reduction_limit: limit(REDUCTION_LIMIT_FIELD) };
     json(StatusCode::OK, &Tolerant(body))
 }
 
@@ -72,13 +71,14 @@ pub(super) async fn change_counter_settings(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<CounterSettings>,
+    Body(input): Body<CounterSettingsPatch>,
 ) -> ApiResult<Tolerant<CounterSettings>> {
     let text = |limit: Option<u32>| limit.map(|it| it.to_string()).unwrap_or_default();
-    let mut texts = vestibule_engine::Profile::from([(COUNTER_LIMIT_FIELD.to_owned(), text(input.limit))]);
-    texts.extend(input.reduction_limit.map(|limit| (REDUCTION_LIMIT_FIELD.to_owned(), text(limit))));
+    let limits = [(COUNTER_LIMIT_FIELD, input.limit), (REDUCTION_LIMIT_FIELD, input.reduction_limit)];
+    let texts = limits.into_iter().filter_map(|(field, limit)| Some((field.to_owned(), text(limit?))));
+    let patch = ProfilePatch::new(texts.collect());
     let written =
-        app.catalogue.update_seller_profile(caller, caller.organiser()?.organisation()?, &key, &texts).await?;
+        app.catalogue.update_seller_profile(caller, caller.organiser()?.organisation()?, &key, &patch).await?;
     Ok(replayed(show_counter_settings(State(app), caller).await?, written.replayed))
 }
 
@@ -96,11 +96,9 @@ pub(super) async fn show_rate(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> ApiResult<Tolerant<ShowtimeTax>> {
-    let mut body = ShowtimeTax::default();
-    if let Some((rate, note)) = app.receipts.get_own_rate(caller, id).await? {
-        body.rate = Some(TaxPercent::from(rate));
-        body.exemption_note = note;
-    }
+    app.ctx.get_own_showtime(caller, id).await?;
+    let settings = app.ctx.read_settings(id).await?.settings;
+    let body = ShowtimeTax { rate: settings.tax_rate.map(TaxPercent::from), exemption_note: settings.exemption_note };
     json(StatusCode::OK, &Tolerant(body))
 }
 
@@ -109,9 +107,10 @@ pub(super) async fn change_rate(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<ShowtimeTax>,
+    Body(input): Body<ShowtimeTaxPatch>,
 ) -> ApiResult<Tolerant<ShowtimeTax>> {
-    let written =
-        app.receipts.set_own_rate(caller, id, (input.rate.map(Into::into), &input.exemption_note), &key).await?;
+    let rate = input.rate.map(|rate| SettingValue::TaxRate(rate.map(Into::into)));
+    let patch = Patch::new(rate.into_iter().chain(input.exemption_note.map(SettingValue::ExemptionNote)));
+    let written = app.receipts.patch_own_rate(caller, id, &key, patch).await?;
     Ok(replayed(show_rate(State(app), Id(id), caller).await?, written.replayed))
 }

@@ -115,17 +115,6 @@ pub(super) async fn show_template(
     json(StatusCode::OK, &wording_body(&*app.notifications.get_notification_settings(caller).await?, which))
 }
 
-/// The stored template with `patch` applied.
-async fn patched_template(
-    app: &AppState,
-    caller: Caller,
-    (kind, language): (EmailKind, Language),
-    patch: WordingPatch,
-) -> Result<EmailTemplate, ServiceError> {
-    let stored = app.notifications.get_notification_settings(caller).await?.wording(kind, language);
-    validate_email_template(Some(kind), &patch.subject.unwrap_or(stored.subject), &patch.text.unwrap_or(stored.text))
-}
-
 pub(super) async fn change_template(
     State(app): State<Arc<AppState>>,
     EmailPath(which): EmailPath,
@@ -133,8 +122,7 @@ pub(super) async fn change_template(
     key: IdempotencyKey,
     Body(patch): Body<WordingPatch>,
 ) -> ApiResult<WordingBody> {
-    let wording = patched_template(&app, caller, which, patch).await?;
-    let written = app.notifications.update_email_template(caller, which, &key, Some(&wording)).await?;
+    let written = app.notifications.patch_email_template(caller, which, &key, &patch).await?;
     Ok(replayed(show_template(State(app), EmailPath(which), caller).await?, written.replayed))
 }
 
@@ -144,8 +132,7 @@ pub(super) async fn preview(
     caller: Caller,
     OptionalBody(patch): OptionalBody<WordingPatch>,
 ) -> ApiResult<EmailPreviewBody> {
-    let wording = patched_template(&app, caller, which, patch).await?;
-    preview_response(&app, app.notifications.preview_email(caller, which.0, which.1, Some(&wording)).await?).await
+    preview_response(&app, app.notifications.preview_patched_email(caller, which, &patch).await?).await
 }
 
 pub(super) async fn preview_message(
@@ -173,7 +160,10 @@ pub(super) async fn set_template(
     Body(input): Body<WordingInput>,
 ) -> ApiResult<()> {
     let wording = validate_email_template(Some(which.0), &input.subject, &input.text)?;
-    empty_response(no_content(), &app.notifications.update_email_template(caller, which, &key, Some(&wording)).await?)
+    empty_response(
+        no_content(),
+        &app.notifications.update_email_template(caller, which, &key, None, Some(&wording)).await?,
+    )
 }
 
 pub(super) async fn reset_template(
@@ -183,7 +173,7 @@ pub(super) async fn reset_template(
     key: IdempotencyKey,
     _: NoBody,
 ) -> ApiResult<()> {
-    empty_response(no_content(), &app.notifications.update_email_template(caller, which, &key, None).await?)
+    empty_response(no_content(), &app.notifications.update_email_template(caller, which, &key, None, None).await?)
 }
 
 pub(super) async fn test(

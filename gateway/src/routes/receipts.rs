@@ -33,7 +33,7 @@ pub(super) async fn set_tax(
     let postal_address = input.postal_address.take().map(Into::into);
     let written = app
         .receipts
-        .set_tax_terms(caller, &key, OrganisationTax { terms: input.into(), exemption_note, postal_address })
+        .set_tax_terms(caller, &key, None, OrganisationTax { terms: input.into(), exemption_note, postal_address })
         .await?;
     Ok(replayed(settings_response(written.value)?, written.replayed))
 }

@@ -98,7 +98,7 @@ pub(super) async fn change(
 ) -> ApiResult<EndpointBody> {
     let endpoint = app
         .notifications
-        .update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled })
+        .update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled, expected_version: None })
         .await?;
     json(StatusCode::OK, &body(&app, &endpoint))
 }
@@ -128,7 +128,7 @@ pub(super) async fn set_flow_control(
     Body(input): Body<FlowControlInput>,
 ) -> ApiResult<FlowControlBody> {
     let flow = WebhookFlow::new(input.ordering == WebhookOrdering::Order, input.per_second, input.max_connections);
-    app.notifications.set_webhook_flow(caller, &name, flow).await?;
+    app.notifications.update_webhook_flow(caller, &name, |stored| *stored = flow).await?;
     json(StatusCode::OK, &flow_control_body(flow))
 }
 

@@ -36,6 +36,8 @@ pub struct OrganisationSettings {
     webhook_flows: BTreeMap<u64, WebhookFlow>,
     /// Custom email templates, keyed by setting name.
     templates: BTreeMap<String, EmailTemplate>,
+    /// The version of each stored setting, by name.
+    versions: BTreeMap<String, u64>,
 }
 
 /// Returns the bank details for paying an order. Empty if the organisation has removed its bank account.
@@ -92,6 +94,7 @@ impl OrganisationSettings {
             endpoints,
             webhook_flows: WebhookFlow::read_all(settings),
             templates: templates.collect(),
+            versions: settings.iter().map(|(name, setting)| (name.clone(), setting.version)).collect(),
         }
     }
 
@@ -120,18 +123,38 @@ impl OrganisationSettings {
         self.own_wording(kind, language).cloned().unwrap_or_else(|| EmailTemplate::usual(kind, language))
     }
 
-    /// Returns the command that stores a custom template. `None` restores the default.
+    /// Returns the version of the template for an email, which is 0 for the default.
+    pub fn wording_version(&self, kind: EmailKind, language: Language) -> u64 {
+        self.version(&template_setting_name(kind, language))
+    }
+
+    /// Returns the version of the brand colour, which is 0 for the default.
+    pub fn colour_version(&self) -> u64 {
+        self.version(COLOUR)
+    }
+
+    /// Returns the version of an endpoint's ordering and limits, which is 0 for the defaults.
+    pub fn webhook_flow_version(&self, id: u64) -> u64 {
+        self.version(&WebhookFlow::setting_name(id))
+    }
+
+    fn version(&self, name: &str) -> u64 {
+        self.versions.get(name).copied().unwrap_or_default()
+    }
+
+    /// Returns the command that stores a custom template. A `template` of `None` restores the default.
     pub fn with_wording(
         id: OrganisationId,
         kind: EmailKind,
         language: Language,
+        expected_version: Option<u64>,
         template: Option<&EmailTemplate>,
     ) -> DirectoryCommand {
-        put_setting_command(id, template_setting_name(kind, language), None, template)
+        put_setting_command(id, template_setting_name(kind, language), expected_version, template)
     }
 
     /// Returns the command that stores the brand colour.
-    pub fn with_colour(id: OrganisationId, colour: [u8; 3]) -> DirectoryCommand {
-        put_setting_command(id, COLOUR.to_owned(), None, Some(&colour))
+    pub fn with_colour(id: OrganisationId, expected_version: Option<u64>, colour: [u8; 3]) -> DirectoryCommand {
+        put_setting_command(id, COLOUR.to_owned(), expected_version, Some(&colour))
     }
 }

@@ -33,9 +33,18 @@ impl WebhookFlow {
     }
 
     /// Returns the command that stores these settings. The defaults need no setting, so they delete it.
-    pub fn stored(&self, organisation: OrganisationId, endpoint: u64) -> DirectoryCommand {
+    pub fn stored(
+        &self,
+        organisation: OrganisationId,
+        endpoint: u64,
+        expected_version: Option<u64>,
+    ) -> DirectoryCommand {
         let value = (*self != Self::default()).then_some(self);
-        put_setting_command(organisation, format!("{PREFIX}{endpoint:016x}"), None, value)
+        put_setting_command(organisation, Self::setting_name(endpoint), expected_version, value)
+    }
+
+    pub(crate) fn setting_name(endpoint: u64) -> String {
+        format!("{PREFIX}{endpoint:016x}")
     }
 
     /// Reads the settings of all endpoints, by endpoint id.

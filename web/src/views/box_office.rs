@@ -4,7 +4,7 @@ mod timeline;
 
 use super::{
     AuditEntryRow, BankDetail, CashUpRow, FormField, HoldItem, Moment, Money, OrderFinances, OrderReceiptsView,
-    PageView, PagerView, PassRow, PricedItems, SavedField, ShortLink, Show, SubmittedField, TypeCount,
+    PageView, PagerView, PassRow, PricedItems, ShortLink, Show, SubmittedField, TypeCount,
 };
 use minijinja::{Value, value::Serde};
 use serde::Serialize;
@@ -136,10 +136,6 @@ pub struct OrganiserOrder {
     /// The lines to show instead of the plain items.
     pub priced: Option<PricedItems>,
     pub passes: Vec<PassRow>,
-    /// The displayed state, encoded by the gateway. Forms send it back unchanged.
-    pub seen: String,
-    /// The fields that another user has changed since the page was loaded.
-    pub conflicts: Option<Vec<SavedField>>,
 }
 
 impl PageView for OrganiserOrder {

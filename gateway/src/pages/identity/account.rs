@@ -12,7 +12,9 @@ use crate::http::extract::Query;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::pages::buyer::orders::order_path;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
@@ -21,7 +23,8 @@ use crate::tokens::Caller;
 use futures::FutureExt;
 use http::HeaderMap;
 use std::cmp::Reverse;
-use vestibule_engine::{AuthLevel, OrderId};
+use vestibule_api::Code;
+use vestibule_engine::{AccountPreferences, AuthLevel, OrderId};
 use vestibule_notifications::links::order_number;
 use vestibule_web::views::{AccountView, Forms, Listed, ProviderOption, Topic};
 
@@ -45,7 +48,7 @@ pub(super) fn membership_row(Membership { organisation, organisation_name, role 
 
 /// `GET /account`
 pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
-    render_page(visit, form_with_confirmation(&query)).await
+    render_page(visit, form_with_confirmation(&query), None).await
 }
 
 /// `POST /account`
@@ -75,10 +78,15 @@ pub(crate) async fn handle_action(mut visit: Visit, headers: HeaderMap, form: Fo
             visit.render_step("closed", form_with_values(&[("emailed", if is_emailed { "1" } else { "" })])).await
         }
         Err(Ok(step)) => visit.redirect_to(&with_next_param(step, &format!("{ACCOUNT}?done=proved"))),
+        Err(Err(problem)) if problem.code() == Code::VersionMismatch => {
+            visit.note_conflict(problem)?;
+            render_page(visit, Forms::default(), Some(&form)).await
+        }
         Err(Err(problem)) => {
             let refusal = ("page", if form.text("do") == "link" { "provider" } else { "passkey" });
             let kept: Vec<_> = ["name", "email"].into_iter().filter(|name| form.has(name)).collect();
-            render_page(visit, form_with_error(&form, &kept, to_credential_error(problem, refusal)?)).await
+            let forms = form_with_error(&form, &kept, to_credential_error(problem, refusal)?);
+            render_page(visit, forms, (form.text("do") == "wishes").then_some(&form)).await
         }
     }
 }
@@ -89,8 +97,13 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
     let removed = ActionOutcome::Message("removed");
     let (changed, did): (Result<(), ServiceError>, _) = match form.text("do") {
         "wishes" => {
-            let mails = ["reminders", "messages"].map(|name| Some(form.has(name)));
-            (app.accounts.update_preferences(caller, Some(form.text("name")), parse_language(form), mails).await, saved)
+            let form =
+                form.merged_with(&preference_fields(&app.sessions.get_own_account(caller).await?.account.wishes))?;
+            let reader = FormReader::new(&form);
+            let name = reader.edited_text("name");
+            let language = if form.is_edited("language") { parse_language(&form) } else { None };
+            let mails = ["reminders", "messages"].map(|name| reader.edited_checkbox(name));
+            (app.accounts.update_preferences(caller, name.as_deref(), language, mails).await, saved)
         }
         "resend" => (app.accounts.resend_confirmation_email(caller).await, ActionOutcome::Message("mailed")),
         "email" => {
@@ -139,7 +152,17 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
     Ok(changed.map(|()| did)?)
 }
 
-async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
+fn preference_fields(saved: &AccountPreferences) -> [Field; 4] {
+    [
+        Field::text("name", &saved.name).labelled("identity-name"),
+        Field::text("language", saved.language.as_str()).labelled("account-language"),
+        Field::checkbox("reminders", saved.reminders).labelled("account-reminders"),
+        Field::checkbox("messages", saved.messages).labelled("account-messages"),
+    ]
+}
+
+/// `preferences` is that form, if it was not saved.
+async fn render_page(mut visit: Visit, mut forms: Forms, preferences: Option<&Form>) -> PageResult {
     let app = visit.app.clone();
     visit.path = ACCOUNT.to_owned();
     let Some(caller) = visit.signed_in() else { return visit.redirect_to(SIGN_IN) };
@@ -147,12 +170,12 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
         Ok(found) => found,
         Err(problem) => return visit.redirect_to(required_auth_step(problem)?),
     };
-    let wishes = &account.wishes;
-    let tick = |is_ticked| if is_ticked { "1" } else { "" };
-    let stored = [("reminders", tick(wishes.reminders)), ("messages", tick(wishes.messages))];
-    for (name, value) in [("name", &*wishes.name), ("language", wishes.language.as_str())].into_iter().chain(stored) {
-        forms.values.entry(name.to_owned()).or_insert_with(|| value.to_owned());
-    }
+    let fields = preference_fields(&account.wishes);
+    visit.mark_seen(&fields);
+    forms.values.extend(match preferences {
+        Some(form) => visit.merge(form, &fields).to_resend(),
+        None => fields.iter().flat_map(Field::inputs).cloned().collect(),
+    });
     account.sessions.retain(|session| session.strength != AuthLevel::Half);
     account.sessions.sort_by_key(|session| (session.id != own, Reverse(session.used_at)));
     let line = |id: String, name: &str, at, is_marked| Listed {

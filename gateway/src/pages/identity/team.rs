@@ -8,6 +8,7 @@ use crate::common::error::out_of_bounds;
 use crate::common::{time_zones, validation};
 use crate::http::extract::{Query, day};
 use crate::http::problem::Problem;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
@@ -19,7 +20,7 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
-use vestibule_engine::{ApiKey, KeyOwner, MemberRole, TeamChange, Timestamp};
+use vestibule_engine::{ApiKey, KeyOwner, MemberRole, TeamChange, Timestamp, UserId};
 use vestibule_web::views::{AddressRecord, CreatedKey, Forms, KeyRow, Listed, RoleOption, ScopeOption, Topic};
 
 const TEAM: &str = "/organiser/team";
@@ -37,7 +38,7 @@ pub(crate) async fn show_team(caller: Caller, visit: Visit, query: Query) -> Pag
 }
 
 /// `POST /organiser/team`
-pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> PageResult {
+pub(crate) async fn change_team(caller: Caller, mut visit: Visit, form: Form) -> PageResult {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let rank = || MemberRole::named(form.text("role")).ok_or_else(unknown_action);
@@ -55,7 +56,17 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
             )
         }
         "withdraw" => (change(TeamChange::Withdraw(form.parsed("id").ok_or_else(unknown_action)?)).await, "removed"),
-        "role" => (change(TeamChange::SetRank(member()?, rank()?)).await, "saved"),
+        "role" => {
+            let user = member()?;
+            let rank = rank()?;
+            let team = with_retry(|| app.organisations.get_team(caller)).await?;
+            let merged = visit.merge(&form, team.members.get(&user).map(|it| role_field(user, it.rank)).as_slice());
+            if visit.has_conflicts() {
+                return render_team(caller, visit, form_with_values(&[(&user.to_string(), rank.as_str())])).await;
+            }
+            let is_edited = merged.is_edited(&user.to_string());
+            (if is_edited { change(TeamChange::SetRank(user, rank)).await } else { Ok(()) }, "saved")
+        }
         "sign-out" => (change(TeamChange::SignOut(member()?)).await, "signed-out"),
         "reset-factors" => {
             (app.accounts.reset_member_factors(caller, member()?).await.map_err(Problem::from), "factors-reset")
@@ -86,6 +97,13 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
     }
 }
 
+/// Each member has a form whose input is `role`, so the field has the member's id as its name.
+fn role_field(user: UserId, role: MemberRole) -> Field {
+    Field::list(&user.to_string(), &["role"], vec![("role".to_owned(), role.as_str().to_owned())], String::new())
+        .labelled("team-role")
+        .shown_as_key(&format!("role-{}", role.as_str()))
+}
+
 async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResult {
     let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
     let mut member_keys = BTreeMap::<_, Vec<String>>::new();
@@ -94,8 +112,10 @@ async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResu
             member_keys.entry(user).or_default().push(key.name.clone());
         }
     }
+    visit.mark_seen(&Vec::from_iter(team.members.iter().map(|(&user, member)| role_field(user, member.rank))));
     let members = team.members.into_iter().map(|(user, member)| {
-        let role = member.rank.as_str();
+        let typed = forms.values.get(&user.to_string()).and_then(|name| MemberRole::named(name));
+        let role = typed.unwrap_or(member.rank).as_str();
         let is_marked = user == caller.user;
         let key_names = member_keys.remove(&user).unwrap_or_default();
         Listed { id: user.to_string(), name: member.name, email: member.email, role, at: None, is_marked, key_names }
@@ -213,7 +233,15 @@ pub(crate) async fn show_privacy(caller: Caller, visit: Visit, query: Query) -> 
 }
 
 /// `POST /organiser/privacy`
-pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> PageResult {
+pub(crate) async fn set_retention(caller: Caller, mut visit: Visit, form: Form) -> PageResult {
+    let saved = with_retry(|| visit.app.organisations.get_team(caller)).await?.retention_months;
+    let form = visit.merge(&form, &[Field::text("months", &months_text(saved))]);
+    if visit.has_conflicts() {
+        return render_privacy(caller, visit, form_with_values(&[("months", form.text("months"))]), NO_ERASURE).await;
+    }
+    if !form.is_edited("months") {
+        return visit.redirect_to(&format!("{PRIVACY}?done=saved"));
+    }
     // Treat non-numeric input as 0, which is rejected as out of bounds.
     let months = (!form.text("months").is_empty()).then(|| form.parsed("months").unwrap_or(0));
     match with_retry(|| visit.app.organisations.change_team(caller, TeamChange::SetRetention(months))).await {
@@ -275,12 +303,14 @@ async fn address_records(app: &AppState, caller: Caller, email: &str) -> Vec<Add
     records
 }
 
+fn months_text(months: Option<u16>) -> String {
+    months.map(|months| months.to_string()).unwrap_or_default()
+}
+
 async fn render_privacy(caller: Caller, mut visit: Visit, mut forms: Forms, topic: Topic) -> PageResult {
-    let months = with_retry(|| visit.app.organisations.get_team(caller)).await?.retention_months;
-    forms
-        .values
-        .entry("months".to_owned())
-        .or_insert_with(|| months.map(|months| months.to_string()).unwrap_or_default());
+    let months = months_text(with_retry(|| visit.app.organisations.get_team(caller)).await?.retention_months);
+    visit.mark_seen(&[Field::text("months", &months)]);
+    forms.values.entry("months".to_owned()).or_insert(months);
     PRIVACY.clone_into(&mut visit.path);
     visit.render_identity_page(topic, forms).await
 }

@@ -2,27 +2,30 @@
 
 use super::fields::image_error_reason;
 use super::form_state::{RejectedForm, form_state};
-use super::profile_form::read_profile;
+use super::profile_form::{normalise_profile, profile_fields, read_profile};
 use super::{settings, venues};
+use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::ServiceError;
+use crate::common::optimistic::retry_on_conflict;
 use crate::common::running_time::{LENGTH_FIELD, RunningTime};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::picture;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{AppState, EVENT_PROFILE_FIELDS, EventChange};
+use crate::services::{AppState, EVENT_PROFILE_FIELDS, EventChange, ProfilePatch};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
 use bytes::Bytes;
 use http::StatusCode;
-use std::collections::BTreeMap;
-use vestibule_engine::{EventId, Profile, ProfileOf, ShowtimeId};
+use vestibule_api::Code;
+use vestibule_engine::{Profile, ProfileOf, ShowtimeId};
 use vestibule_web::views::DescribeShow;
 
 /// `GET /organiser/showtimes/{id}/about`
@@ -39,66 +42,106 @@ pub(crate) async fn show_page(
 pub(crate) async fn save_show(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     request: Request,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (form, file) = Form::with_file(request, &app).await?;
+    let typed = normalise_profile(&form, EVENT_PROFILE_FIELDS)
+        .normalised("performers", |text| Some(parse_performers(text).join("\n")));
+    let (errors, problem) =
+        match with_retry(|| retry_on_conflict(|attempt| store_show(&app, caller, id, &typed, &file, attempt))).await {
+            Ok(errors) if errors.is_empty() => {
+                return visit.redirect(&format!("/organiser/showtimes/{id}/about?done=show#show"), None, None);
+            }
+            Ok(errors) => (errors, None),
+            Err(problem) if problem.code() == Code::VersionMismatch => {
+                visit.note_conflict(problem)?;
+                (FieldErrors::new(), None)
+            }
+            Err(problem) => match problem.field() {
+                Some(LENGTH_FIELD) => (FieldErrors::from([("ends".to_owned(), "ends-early")]), None),
+                Some(field) if form.has(field) => (FieldErrors::from([(field.to_owned(), "text")]), None),
+                _ => (FieldErrors::new(), Some(problem)),
+            },
+        };
+    render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors }), problem).await
+}
+
+/// Saves the edited fields, or returns the errors. If only the image is rejected, the other fields are still saved.
+async fn store_show(
+    app: &AppState,
+    caller: Caller,
+    id: ShowtimeId,
+    form: &Form,
+    file: &Bytes,
+    attempt: u32,
+) -> Result<FieldErrors, ServiceError> {
+    let (showtime, saved) = app.sales.reload_own_showtime(caller, id).await?;
+    let form = form.merged_with(&fields(&showtime, &saved))?;
     let mut reader = FormReader::new(&form);
     let mut texts = read_profile(&mut reader, EVENT_PROFILE_FIELDS, &["title"]);
     if let Some(end) = reader.edited_text("ends") {
-        let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-        match VenueTimeZone::of(event.zone(showtime.info.venue)).running_time(showtime.starts_at(), &end) {
+        match VenueTimeZone::of(saved.zone(showtime.info.venue)).running_time(showtime.starts_at(), &end) {
             None if !end.is_empty() => reader.reject("ends", "ends"),
             running_time => texts.extend(RunningTime::fields(running_time)),
         }
     }
-    let mut saved = Ok(());
-    if !reader.has_errors() {
-        match with_retry(|| store_show(&app, caller, showtime.info.event, &form, &texts, &file)).await {
-            Ok(None) => {}
-            Ok(Some(why_unfit)) => reader.reject("picture", why_unfit),
-            Err(problem) => saved = Err(problem),
-        }
+    if reader.has_errors() {
+        return Ok(reader.into_errors());
     }
-    redirect_or_render(id, caller, visit, RejectedForm { form: &form, errors: reader.into_errors() }, saved).await
-}
-
-/// Saves the edited fields. If the image is rejected, the other fields are still saved and the reason is returned.
-async fn store_show(
-    app: &AppState,
-    caller: Caller,
-    event: EventId,
-    form: &Form,
-    texts: &Profile,
-    file: &Bytes,
-) -> Result<Option<&'static str>, ServiceError> {
-    let event = app.catalogue.get_own_event(caller, event).await?;
-    let reader = FormReader::new(form);
-    let names = |text: String| text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
     let change = EventChange {
         title: reader.edited_text("title"),
         description: reader.edited_text("description"),
         category: reader.edited_text("category"),
         city: None,
-        performers: reader.edited_text("performers").map(names),
+        performers: reader.edited_text("performers").as_deref().map(parse_performers),
     };
+    let event = app.catalogue.get_own_event(caller, showtime.info.event).await?;
     if texts.contains_key(LENGTH_FIELD) {
-        app.catalogue.require_entry_days_within(event, RunningTime::stated(texts)).await?;
+        app.catalogue.require_entry_days_within(event, RunningTime::stated(&texts)).await?;
     }
-    app.catalogue.update_event(event, &form.key, None, change).await?;
+    let version = saved.event.version;
+    let key = form.key.step(&format!("{version}/{attempt}"));
+    if change != EventChange::default() {
+        app.catalogue.update_event(event, &key, Some(version), change).await?;
+    }
     if !texts.is_empty() {
-        app.catalogue.update_event_profile(event, &form.key.step("facts"), texts).await?;
+        let patch = ProfilePatch::unless_changed_since(texts, &event_profile(&saved));
+        app.catalogue.update_event_profile(event, &key.step("facts"), &patch).await?;
     }
     let file = Some(file.clone()).filter(|file| !file.is_empty());
-    if file.is_none() && !form.has("remove") {
-        return Ok(None);
+    if (file.is_some() || form.has("remove"))
+        && let Err(error) = app.catalogue.put_picture(event, &form.key.step("picture"), file).await
+    {
+        reader.reject("picture", image_error_reason(error)?);
     }
-    match app.catalogue.put_picture(event, &form.key.step("picture"), file).await {
-        Ok(_) => Ok(None),
-        Err(error) => image_error_reason(error).map(Some),
-    }
+    Ok(reader.into_errors())
+}
+
+fn parse_performers(text: &str) -> Vec<String> {
+    text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect()
+}
+
+fn event_profile(saved: &CachedEvent) -> Profile {
+    let text = |name| saved.text(ProfileOf::Event(saved.event.event), name).unwrap_or_default();
+    EVENT_PROFILE_FIELDS.iter().map(|&(name, _)| (name.to_owned(), text(name).to_owned())).collect()
+}
+
+fn fields(showtime: &Showtime, saved: &CachedEvent) -> Vec<Field> {
+    let details = &saved.event.details;
+    let zone = VenueTimeZone::of(saved.zone(showtime.info.venue));
+    let ends_at = saved.stated_end(showtime.starts_at(), showtime.info.venue);
+    let mut fields = vec![
+        Field::text("title", &details.title),
+        Field::text("description", &details.description),
+        Field::text("category", &details.category),
+        Field::text("performers", &details.performers.join("\n")).shown_as(details.performers.join(", ")),
+        Field::time("ends", &ends_at.map(|at| zone.format(at)).unwrap_or_default()).labelled("plan-ends"),
+    ];
+    fields.extend(profile_fields(EVENT_PROFILE_FIELDS, &event_profile(saved)));
+    fields
 }
 
 /// `POST /organiser/showtimes/{id}/about/venue`: the released URL of the form for the showtime's venue.
@@ -123,30 +166,6 @@ pub(crate) async fn save_seller(
     settings::save_seller(caller, visit, form).await
 }
 
-async fn redirect_or_render(
-    id: ShowtimeId,
-    caller: Caller,
-    visit: Visit,
-    mut sent: RejectedForm<'_>,
-    saved: Result<(), Problem>,
-) -> Result<Response, Problem> {
-    let problem = match saved {
-        Ok(()) if sent.errors.is_empty() => {
-            return visit.redirect(&format!("/organiser/showtimes/{id}/about?done=show#show"), None, None);
-        }
-        Err(problem) if problem.field() == Some(LENGTH_FIELD) => {
-            sent.errors.insert("ends".to_owned(), "ends-early");
-            None
-        }
-        Err(problem) if sent.form.has(problem.field().unwrap_or_default()) => {
-            sent.errors.insert(problem.field().unwrap_or_default().to_owned(), "text");
-            None
-        }
-        saved => saved.err(),
-    };
-    render_page(id, caller, visit, None, Some(sent), problem).await
-}
-
 async fn render_page(
     id: ShowtimeId,
     caller: Caller,
@@ -158,31 +177,16 @@ async fn render_page(
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     visit.path = format!("/organiser/showtimes/{id}/about");
-    let event = ProfileOf::Event(showtime.info.event);
-    let details = &cached_event.event.details;
-    let zone = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
-    let ends_at = cached_event.stated_end(showtime.starts_at(), showtime.info.venue);
-    let mut saved: BTreeMap<String, String> = [
-        ("title", details.title.clone()),
-        ("description", details.description.clone()),
-        ("category", details.category.clone()),
-        ("performers", details.performers.join("\n")),
-        ("ends", ends_at.map(|at| zone.format(at)).unwrap_or_default()),
-        ("venueId", showtime.info.venue.to_string()),
-    ]
-    .map(|(name, text)| (name.to_owned(), text))
-    .into();
-    for &(name, _) in EVENT_PROFILE_FIELDS {
-        saved.insert(name.to_owned(), cached_event.text(event, name).unwrap_or_default().to_owned());
-    }
     let status = match (&problem, &refused) {
         (Some(problem), _) => problem.status(),
         (None, Some(_)) => StatusCode::UNPROCESSABLE_ENTITY,
         (None, None) => StatusCode::OK,
     };
+    let mut forms = form_state(&mut visit, &fields(&showtime, &cached_event), refused, written);
+    forms.values.insert("venueId".to_owned(), showtime.info.venue.to_string());
     let view = DescribeShow {
         show: show(&showtime, Some(&cached_event)),
-        forms: form_state(saved, refused, written),
+        forms,
         zones: Vec::new(),
         picture: picture(&app, &cached_event),
     };

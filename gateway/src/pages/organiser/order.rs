@@ -1,6 +1,5 @@
 //! The back office page of one order: history, refunds, changing the email address, and the ticket link.
 
-use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::form_state::RejectedForm;
 use super::order_sale::{name_operator, omit_exchanged_seats, sale_view};
 use super::order_transactions::{corrections_view, order_status_view, payee_fields, payer_accounts, transactions_view};
@@ -11,6 +10,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::pages::identity::audit_log;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::pass_rows::{can_exchange, staff_rows};
@@ -35,7 +35,7 @@ use vestibule_engine::{
 use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::views::{
     FieldProblem, FormField, Forms, MarketingConsent, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
-    OrderNoteView, OrderSale, OrganiserOrder, SavedField, ShortLink,
+    OrderNoteView, OrderSale, OrganiserOrder, ShortLink,
 };
 
 /// Maximum number of audit log entries on an order's page.
@@ -53,8 +53,6 @@ pub(super) struct Extras<'a> {
     done: Option<OrderDone>,
     /// The submitted email address and name, if they were not saved.
     typed: Option<(String, String)>,
-    /// Changes that another user saved after the page was loaded.
-    conflicts: Option<Vec<SavedField>>,
     /// Whether something was refunded since the page was opened.
     is_outdated: bool,
     refused: Option<Problem>,
@@ -218,27 +216,24 @@ fn parse_refund_parts(form: &Form) -> Vec<RefundSelection> {
 pub(crate) async fn change_buyer(
     Id(id): Id<OrderId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (OrderWithShowtime { order, name, .. }, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
-    let mut both = form.clone();
-    let conflicts = merge_concurrent_changes(fields(contact_email(&order), name.as_deref()), &mut both);
-    let typed = |name: &str| both.text(name).to_owned();
-    if !conflicts.is_empty()
-        && (typed("email"), typed("name")) != (contact_email(&order).to_owned(), name.unwrap_or_default())
-    {
-        let typed = Some((typed("email"), typed("name")));
-        return render_order(id, caller, visit, Extras { typed, conflicts: Some(conflicts), ..Extras::default() })
-            .await;
+    let form = visit.merge(&form, &fields(contact_email(&order), name.as_deref()));
+    let typed = Some((form.text("email").to_owned(), form.text("name").to_owned()));
+    if visit.has_conflicts() {
+        return render_order(id, caller, visit, Extras { typed, ..Extras::default() }).await;
     }
-    let form = both;
     // An empty name means no change, since an order may have none.
-    let email = form.text("email");
-    let name = Some(form.text("name")).filter(|name| !name.is_empty());
-    // A counter sale may stay without an address.
-    let address = Some(email).filter(|email| !email.is_empty() || name.is_none() || !contact_email(&order).is_empty());
+    let name = form.is_edited("name").then(|| form.text("name")).filter(|name| !name.is_empty());
+    // A counter sale may stay without an address, but the form needs a name then.
+    let is_empty = form.text("email").is_empty() && form.text("name").is_empty();
+    let address = (form.is_edited("email") || is_empty).then(|| form.text("email"));
+    if address.is_none() && name.is_none() {
+        return visit.redirect(&format!("{}?did={}", path_of(id), OrderDone::Address.as_str()), None, None);
+    }
     let is_new_address = address.is_some_and(|new| !contact_email(&order).eq_ignore_ascii_case(new.trim()));
     let change = BuyerChange { email: address, name, keeps_codes: form.has("keep") };
     let has_codes = order.state == OrderState::Completed && !contact_email(&order).is_empty();
@@ -251,7 +246,6 @@ pub(crate) async fn change_buyer(
     match with_retry(|| app.back_office.update_order_buyer(caller, id, change, &form.key)).await {
         Ok(written) => redirect_to_order(visit, id, done, written.index),
         Err(problem) => {
-            let typed = Some((email.to_owned(), name.unwrap_or_default().to_owned()));
             render_order(id, caller, visit, Extras { typed, refused: Some(problem), ..Extras::default() }).await
         }
     }
@@ -296,8 +290,11 @@ fn last_bounce(notes: &[OrderNote], email: &str) -> Option<String> {
 }
 
 /// The fields that a form can change.
-fn fields(email: &str, name: Option<&str>) -> Vec<Field> {
-    vec![Field::new("email", email), Field::new("name", name.unwrap_or_default())]
+fn fields(email: &str, name: Option<&str>) -> [Field; 2] {
+    [
+        Field::text("email", email).labelled("office-email"),
+        Field::text("name", name.unwrap_or_default()).labelled("pass-name"),
+    ]
 }
 
 fn redirect_to_order(visit: Visit, id: OrderId, written: OrderDone, index: u64) -> Result<Response, Problem> {
@@ -385,7 +382,7 @@ pub(super) fn render_order(
         let notes = notes.into_iter().filter_map(|note| note_view(note, &order, &history, &at)).collect();
         let is_beside = is_beside || is_refunded_before;
         let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
-        let seen = field_fingerprints(&fields(contact_email(&order), name.as_deref()));
+        visit.mark_seen(&fields(contact_email(&order), name.as_deref()));
         // The page must work while the directory, which stores the audit log, is unavailable.
         let audit_entries = app.organisations.list_audit_entries(
             showtime.info.organisation,
@@ -450,7 +447,6 @@ pub(super) fn render_order(
             receipts,
             link,
             renewed: extras.is_link_renewed,
-            seen,
             places: format_places(&order.places, &showtime.layout),
             payer_ibans: payer_accounts(&found),
             payee: payee_fields(&found),
@@ -461,12 +457,10 @@ pub(super) fn render_order(
             number: order_number(id),
             passes: staff_rows(&lines, &showtime.layout, zone.as_deref()),
             priced: extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines)),
-            conflicts: extras.conflicts,
             keeps_readdressed_tickets,
         };
         let status = match &extras.refused {
             Some(problem) => problem.status(),
-            None if view.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
             None if is_unbooked && extras.booked.is_none() => StatusCode::UNPROCESSABLE_ENTITY,
             None if extras.is_outdated || is_unbooked => StatusCode::CONFLICT,
             None => StatusCode::OK,

@@ -1,17 +1,17 @@
 //! The payments and refunds of one order, as shown to staff.
 
-use super::form_state::{RejectedForm, form_state};
+use super::form_state::RejectedForm;
 use super::planner::prices::format_amount;
 use crate::pages::shared::view_models::{moment, money, order_number};
 use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry, is_staff_method, payer_ibans};
-use std::collections::BTreeMap;
 use vestibule_engine::{
     ForeignMoney, Money, OrderId, OrderState, OrderView, Transaction, TransactionKind, TransactionState,
 };
 use vestibule_payments::bank::reference;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{
-    AwaitedTransfer, BankDetail, MoneyRow, OrderCorrections, OrderFinances, OrderLink, OrderStatusView, RefundDue,
+    AwaitedTransfer, BankDetail, Forms, MoneyRow, OrderCorrections, OrderFinances, OrderLink, OrderStatusView,
+    RefundDue,
 };
 
 /// The id and the number of an order.
@@ -86,7 +86,11 @@ pub(super) fn transactions_view(
     let is_part = found.transfer.is_some() && matches!(found.repayment, Some(NextRefundStatus::Manual(_)));
     let state = found.repayment.map(|repayment| if is_part { "part" } else { repayment.as_str() });
     let written = |sum: Money| format_amount(sum.amount, minor_digits(&sum.currency.to_string()));
-    let mut forms = form_state(BTreeMap::new(), refused, done);
+    let mut forms = Forms { done: done.map(str::to_owned), ..Forms::default() };
+    if let Some(RejectedForm { form, errors }) = refused {
+        forms.values = form.to_resend().into_iter().collect();
+        forms.wrong = errors;
+    }
     for (name, sum) in [("arrived", Some(missing)), ("returned", outstanding_refund(found))] {
         forms.values.entry(name.to_owned()).or_insert_with(|| sum.map(written).unwrap_or_default());
     }

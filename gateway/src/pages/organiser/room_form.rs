@@ -1,11 +1,13 @@
 //! The fields of the forms that create and change a room, and that start a run. Times are in UTC.
 
 use crate::http::problem::Problem;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::services::Room;
 use std::collections::BTreeMap;
+use url::Url;
 use vestibule_api::Code;
 use vestibule_api::bodies::rooms::{RoomInput, RoomMethod, RoomRunInput};
 use vestibule_api::bodies::sale::AdmissionInput;
@@ -16,10 +18,6 @@ use vestibule_seatlist::whole_number;
 /// The prefix of the fields of a room, and of the schedule of a new run.
 pub(super) const ROOM: &str = "room-";
 pub(super) const RUN: &str = "run-";
-
-fn by_field<const N: usize>(values: [(&str, String); N]) -> BTreeMap<String, String> {
-    values.into_iter().map(|(name, value)| (format!("{ROOM}{name}"), value)).collect()
-}
 
 /// The values of a new room.
 pub(super) fn default_values() -> BTreeMap<String, String> {
@@ -33,33 +31,45 @@ pub(super) fn default_values() -> BTreeMap<String, String> {
         ("cross-site", "1"),
         ("auto-admit", "1"),
     ];
-    by_field(values.map(|(name, value)| (name, value.to_owned())))
+    values.map(|(name, value)| (format!("{ROOM}{name}"), value.to_owned())).into()
 }
 
-pub(super) fn saved_values(room: &Room) -> BTreeMap<String, String> {
+pub(super) fn fields(room: &Room) -> Vec<Field> {
     let settings = &room.record.settings;
     let sale = &room.sale;
     let minutes = |span: Millis| span.0.div_ceil(60_000).to_string();
-    let time = |at: Option<Timestamp>| at.map(|at| VenueTimeZone::of(None).format(at)).unwrap_or_default();
-    let checkbox = |is_on| if is_on { "1" } else { "" }.to_owned();
-    by_field([
-        ("name", settings.name.clone()),
-        ("urls", settings.return_urls.join("\n")),
-        ("rate", sale.admission.rate_per_minute.to_string()),
-        ("visitors", sale.admission.active_max.to_string()),
-        ("session", minutes(sale.admission.session_ttl)),
-        ("idle", settings.idle_timeout.map(minutes).unwrap_or_default()),
-        ("method", sale.method.to_string()),
-        ("prequeue", time(sale.prequeue_at)),
-        ("opens", time(sale.opens_at)),
-        ("closes", if room.is_open_ended() { String::new() } else { time(sale.closes_at) }),
-        ("fail-open", checkbox(settings.fails_open)),
-        ("bind", checkbox(settings.binds_address)),
-        ("total", minutes(sale.hold_total_max)),
-        ("renew", checkbox(room.options.renew_on_activity)),
-        ("cross-site", checkbox(room.options.cross_site_cookie)),
-        ("auto-admit", checkbox(room.options.auto_admit)),
-    ])
+    let text = |name: &str, value: &str| Field::text(&format!("{ROOM}{name}"), value);
+    let checkbox = |name: &str, is_ticked| Field::checkbox(&format!("{ROOM}{name}"), is_ticked);
+    let time = |name: &str, at: Option<Timestamp>| {
+        Field::time(&format!("{ROOM}{name}"), &at.map(|at| VenueTimeZone::of(None).format(at)).unwrap_or_default())
+    };
+    vec![
+        text("name", &settings.name),
+        text("urls", &settings.return_urls.join("\n")),
+        text("rate", &sale.admission.rate_per_minute.to_string()),
+        text("visitors", &sale.admission.active_max.to_string()),
+        text("session", &minutes(sale.admission.session_ttl)),
+        text("idle", &settings.idle_timeout.map(minutes).unwrap_or_default()),
+        text("method", &sale.method.to_string()).shown_as_key(&format!("room-method-{}", sale.method)),
+        time("prequeue", sale.prequeue_at),
+        time("opens", sale.opens_at),
+        time("closes", if room.is_open_ended() { None } else { sale.closes_at }),
+        checkbox("fail-open", settings.fails_open),
+        checkbox("bind", settings.binds_address),
+        text("total", &minutes(sale.hold_total_max)),
+        checkbox("renew", room.options.renew_on_activity),
+        checkbox("cross-site", room.options.cross_site_cookie),
+        checkbox("auto-admit", room.options.auto_admit),
+    ]
+}
+
+/// The form with its return URLs spelled as they would be saved.
+pub(super) fn normalise_room(form: &Form) -> Form {
+    form.clone().normalised(&format!("{ROOM}urls"), |text| {
+        let urls: Option<Vec<String>> =
+            text.split_whitespace().map(|it| Url::parse(it).ok().map(String::from)).collect();
+        Some(urls?.join("\n"))
+    })
 }
 
 fn read_number(reader: &mut FormReader<'_>, name: &str) -> Option<Option<u32>> {
@@ -79,18 +89,10 @@ fn read_method(reader: &FormReader<'_>) -> Option<RoomMethod> {
     reader.edited_text("method").map(|text| if text == "draw" { RoomMethod::Draw } else { RoomMethod::Fifo })
 }
 
+/// Reads the edited fields.
 pub(super) fn parse_room(form: &Form) -> Result<RoomInput, FieldErrors> {
     let mut input = RoomInput::default();
-    // The off switch is a form of its own.
-    if form.has("enabled") {
-        input.enabled = Some(form.text("enabled") == "1");
-        return Ok(input);
-    }
     let mut reader = FormReader::with_prefix(form, ROOM);
-    let is_new = !reader.has_original("name");
-    if is_new {
-        reader = reader.for_new_record();
-    }
     let secs = |minutes: u32| u64::from(minutes) * 60;
     input.name = reader.edited_text("name");
     input.return_urls = reader.edited_text("urls").map(|text| text.split_whitespace().map(str::to_owned).collect());
@@ -111,17 +113,20 @@ pub(super) fn parse_room(form: &Form) -> Result<RoomInput, FieldErrors> {
     input.renew_on_activity = reader.edited_checkbox("renew");
     input.cross_site_cookie = reader.edited_checkbox("cross-site");
     input.auto_admit = reader.edited_checkbox("auto-admit");
-    // These are the defaults of a new room. Left out, they also let a cluster that is being upgraded create it.
-    if is_new {
-        for option in [&mut input.renew_on_activity, &mut input.cross_site_cookie, &mut input.auto_admit] {
-            option.take_if(|is_on| *is_on);
-        }
-    }
     reader.finish(input)
 }
 
+pub(super) fn parse_new_room(form: &Form) -> Result<RoomInput, FieldErrors> {
+    let mut input = parse_room(form)?;
+    // These are the defaults of a new room. Left out, they also let a cluster that is being upgraded create it.
+    for option in [&mut input.renew_on_activity, &mut input.cross_site_cookie, &mut input.auto_admit] {
+        option.take_if(|is_on| *is_on);
+    }
+    Ok(input)
+}
+
 pub(super) fn parse_run(form: &Form) -> Result<RoomRunInput, FieldErrors> {
-    let mut reader = FormReader::with_prefix(form, RUN).for_new_record();
+    let mut reader = FormReader::with_prefix(form, RUN);
     let input = RoomRunInput {
         method: read_method(&reader),
         prequeue_at: read_time(&mut reader, "prequeue").flatten(),

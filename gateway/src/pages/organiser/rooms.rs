@@ -1,17 +1,24 @@
 //! Rooms: their list with the form for a new one, and a room's page with its settings and what its site needs.
 
-use super::room_form::{ROOM, RUN, default_values, parse_room, parse_run, saved_values, to_errors};
+use super::form_state::{RejectedForm, form_state};
+use super::room_form::{
+    ROOM, RUN, default_values, fields, normalise_room, parse_new_room, parse_room, parse_run, to_errors,
+};
+use crate::common::error::ServiceError;
+use crate::common::optimistic::retry_on_conflict;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::Room;
+use crate::services::{AppState, Room};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::Code;
+use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_engine::{RoomId, Timestamp};
 use vestibule_web::PageView;
 use vestibule_web::views::{Forms, RoomListPage, RoomPage, RoomSetup, RoomSummary};
@@ -52,7 +59,7 @@ pub(crate) async fn show_one(
 /// `POST /organiser/rooms`
 pub(crate) async fn create(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let errors = match parse_room(&form) {
+    let errors = match parse_new_room(&form) {
         Ok(input) => match with_retry(|| app.rooms.create_room(caller, &form.key, &input)).await {
             Ok(room) => return redirect(visit, &path_of(room.value.record.room), "room-created"),
             Err(problem) => to_errors(&form, problem, ROOM)?,
@@ -63,16 +70,49 @@ pub(crate) async fn create(caller: Caller, visit: Visit, form: Form) -> Result<R
 }
 
 /// `POST /organiser/rooms/{room}`
-pub(crate) async fn save(Id(id): Id<RoomId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+pub(crate) async fn save(
+    Id(id): Id<RoomId>,
+    caller: Caller,
+    mut visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let errors = match parse_room(&form) {
-        Ok(input) => match with_retry(|| app.rooms.update_room(caller, id, &form.key, &input, None)).await {
-            Ok(_) => return redirect(visit, &path_of(id), "room-saved"),
-            Err(problem) => to_errors(&form, problem, ROOM)?,
-        },
-        Err(errors) => errors,
+    // The off switch is a form of its own.
+    if form.has("enabled") {
+        let mut input = RoomInput::default();
+        input.enabled = Some(form.text("enabled") == "1");
+        with_retry(|| app.rooms.update_room(caller, id, &form.key, &input, None)).await?;
+        return redirect(visit, &path_of(id), "room-saved");
+    }
+    let typed = normalise_room(&form);
+    let errors = match with_retry(|| retry_on_conflict(|attempt| store(&app, caller, id, &typed, attempt))).await {
+        Ok(errors) if errors.is_empty() => return redirect(visit, &path_of(id), "room-saved"),
+        Ok(errors) => errors,
+        Err(problem) if problem.code() == Code::VersionMismatch => {
+            visit.note_conflict(problem)?;
+            FieldErrors::new()
+        }
+        Err(problem) => to_errors(&form, problem, ROOM)?,
     };
     render(caller, visit, Some(id), Feedback::Rejected { form: &form, prefix: ROOM, errors }).await
+}
+
+/// Saves the edited fields, or returns the errors.
+async fn store(
+    app: &AppState,
+    caller: Caller,
+    id: RoomId,
+    form: &Form,
+    attempt: u32,
+) -> Result<FieldErrors, ServiceError> {
+    let room = app.rooms.get_room(caller, id).await?;
+    let input = match parse_room(&form.merged_with(&fields(&room))?) {
+        Ok(input) => input,
+        Err(errors) => return Ok(errors),
+    };
+    let version = room.record.version;
+    app.rooms.update_room(caller, id, &form.key.step(&format!("{version}/{attempt}")), &input, Some(version)).await?;
+    Ok(FieldErrors::new())
 }
 
 /// `POST /organiser/rooms/{room}/run`
@@ -126,21 +166,29 @@ async fn render(
     let now = app.ctx.clock.now();
     let (status, page, organisation): (_, Box<dyn PageView>, _) = if let Some(id) = id {
         let room = with_retry(|| app.rooms.get_room(caller, id)).await?;
+        let mut rejected = None;
+        if let Feedback::Rejected { form, prefix: ROOM, errors } = &feedback {
+            rejected = Some(RejectedForm { form, errors: errors.clone() });
+        }
         let mut page = RoomPage {
             room: summary(&room, now),
             setup: setup(&room, now),
-            forms: Forms::default(),
+            forms: form_state(&mut visit, &fields(&room), rejected, None),
             site_url: app.ctx.site().origin.clone(),
         };
-        page.forms.saved = saved_values(&room);
-        page.forms.values.clone_from(&page.forms.saved);
+        if let Feedback::Rejected { form, prefix: RUN, .. } = &feedback {
+            page.forms.values.extend(form.to_resend());
+        }
         (apply_feedback(feedback, &mut page.forms), Box::new(page), room.record.organisation)
     } else {
         let mut page = RoomListPage {
             rooms: with_retry(|| app.rooms.list_rooms(caller)).await?.iter().map(|room| summary(room, now)).collect(),
             ..RoomListPage::default()
         };
-        page.forms.values = default_values();
+        page.forms.values = match &feedback {
+            Feedback::Saved(_) => default_values(),
+            Feedback::Rejected { form, .. } => form.to_resend().into_iter().collect(),
+        };
         (apply_feedback(feedback, &mut page.forms), Box::new(page), caller.organiser()?.organisation()?)
     };
     visit.path = id.map_or_else(|| LIST_PATH.to_owned(), path_of);
@@ -155,13 +203,7 @@ fn apply_feedback(feedback: Feedback<'_>, forms: &mut Forms) -> StatusCode {
             forms.done = query.text("done").filter(|done| DONE.contains(done)).map(str::to_owned);
             StatusCode::OK
         }
-        Feedback::Rejected { form, prefix, errors } => {
-            forms.values.retain(|name, _| !name.starts_with(prefix));
-            forms.values.extend(
-                form.fields_with_prefix(prefix).map(|(name, text)| (format!("{prefix}{name}"), text.to_owned())),
-            );
-            // Keep the values that the form was loaded with, so that its unedited fields stay unedited.
-            forms.saved.extend(FormReader::new(form).originals());
+        Feedback::Rejected { errors, .. } => {
             forms.wrong = errors;
             StatusCode::UNPROCESSABLE_ENTITY
         }

@@ -1,15 +1,15 @@
 //! The organisation's settings: the contact details and policies that buyers see, its time zone and its currency.
 
 use super::form_state::{RejectedForm, form_state};
-use super::profile_form::read_profile;
+use super::profile_form::{normalise_profile, profile_fields, read_profile};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::ZONES;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{ACCOUNTING_FIELDS, ProfileFieldKind, SELLER_PROFILE_FIELDS};
+use crate::services::{ACCOUNTING_FIELDS, ProfileFieldKind, ProfilePatch, SELLER_PROFILE_FIELDS};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -35,35 +35,41 @@ pub(crate) async fn save_accounting(caller: Caller, visit: Visit, form: Form) ->
 
 async fn save_profile(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: &Form,
     form_id: &str,
-    fields: &[(&str, ProfileFieldKind)],
+    kinds: &[(&str, ProfileFieldKind)],
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
-    let mut reader = FormReader::new(form);
-    let texts = read_profile(&mut reader, fields, &[]);
-    if let Err(errors) = reader.finish(()) {
-        return render_page(caller, visit, None, Some(RejectedForm { form, errors })).await;
+    let profile = with_retry(|| app.catalogue.get_seller_profile(caller)).await?;
+    let merged = visit.merge(&normalise_profile(form, kinds), &profile_fields(kinds, &profile));
+    let mut reader = FormReader::new(&merged);
+    let patch = ProfilePatch::unless_changed_since(read_profile(&mut reader, kinds, &[]), &profile);
+    if reader.has_errors() || visit.has_conflicts() {
+        return render_page(caller, visit, None, Some(RejectedForm { form, errors: reader.into_errors() })).await;
     }
-    with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await?;
+    if !patch.texts.is_empty()
+        && let Err(problem) =
+            with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &patch)).await
+    {
+        visit.note_conflict(problem)?;
+        return render_page(caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() })).await;
+    }
     visit.redirect(&format!("{PATH}?done={form_id}#{form_id}"), None, None)
 }
 
 async fn render_page(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     done: Option<&str>,
     refused: Option<RejectedForm<'_>>,
 ) -> Result<Response, Problem> {
     let profile = with_retry(|| visit.app.catalogue.get_seller_profile(caller)).await?;
-    let saved = (SELLER_PROFILE_FIELDS.iter().chain(ACCOUNTING_FIELDS))
-        .map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()))
-        .collect();
+    let fields = profile_fields(&[SELLER_PROFILE_FIELDS, ACCOUNTING_FIELDS].concat(), &profile);
     let is_refused = refused.is_some();
     let page = OrganisationPage {
-        forms: form_state(saved, refused, done),
+        forms: form_state(&mut visit, &fields, refused, done),
         time_zones: ZONES.clone(),
         currencies: vestibule_api::money::currencies().collect(),
     };

@@ -2,20 +2,23 @@
 
 use super::form_state::{RejectedForm, form_state};
 use super::settings::render_settings_page;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::optimistic::retry_on_conflict;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::address_form;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
-use crate::services::OrganisationTax;
-use crate::services::{TaxSettings, rate_text};
+use crate::services::{AppState, OrganisationTax, TaxSettings, rate_text};
 use crate::tokens::Caller;
 use axum::response::Response;
+use vestibule_api::Code;
 use vestibule_api::bodies::pricing::TaxPercent;
-use vestibule_engine::TaxTerms;
+use vestibule_engine::{TaxRate, TaxTerms};
 use vestibule_web::Language;
 use vestibule_web::views::{OutdatedPerformance, TaxPage};
 
@@ -38,61 +41,83 @@ pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Res
 }
 
 /// `POST /organiser/settings/tax`: without edits, this only updates the performances that are behind.
-pub(crate) async fn save(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+pub(crate) async fn save(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let stored = with_retry(|| app.receipts.get_tax_terms(caller)).await?;
-    let reader = FormReader::new(&form);
-    let is_address_edited =
-        form.fields_with_prefix("").any(|(name, _)| name.starts_with("seller-") && reader.edited_text(name).is_some());
-    let edited_address = if is_address_edited { address_form::parse(&form, "seller") } else { None };
-    let postal_address = edited_address.or_else(|| stored.clone()?.postal_address);
-    let mut values = field_values(stored, visit.language);
-    for ((field, ..), value) in FIELDS.into_iter().zip(&mut values) {
-        if let Some(edited) = reader.edited_text(field) {
-            *value = edited;
+    let language = visit.language;
+    let typed = form
+        .clone()
+        .normalised("standardRate", |text| Some(rate_text(parse_rate(text).ok()?, language)))
+        .normalised("receiptPrefix", |text| Some(text.to_ascii_uppercase()))
+        .normalised("seller-country", |text| Some(text.to_ascii_uppercase()));
+    let errors = match with_retry(|| retry_on_conflict(|attempt| store(&app, caller, &typed, language, attempt))).await
+    {
+        Ok(()) => return visit.redirect(&format!("{PATH}?done=tax"), None, None),
+        Err(problem) if problem.code() == Code::VersionMismatch => {
+            visit.note_conflict(problem)?;
+            FieldErrors::new()
         }
-    }
-    let [seller, address, tax_id, prefix, rate, exemption_note] = values.clone();
-    let problem = match rate.trim_end_matches('%').parse::<TaxPercent>() {
-        Ok(TaxPercent(0)) if exemption_note.is_empty() => {
-            Problem::malformed("rate 0 requires a note").with("field", "exemptionNote")
-        }
-        Ok(rate) => {
-            let terms = OrganisationTax {
-                terms: TaxTerms { seller, address, tax_id, prefix, rate: rate.into() },
-                exemption_note,
-                postal_address,
-            };
-            match with_retry(|| app.receipts.set_tax_terms(caller, &form.key, terms.clone())).await {
-                Ok(_) => return visit.redirect(&format!("{PATH}?done=tax"), None, None),
-                Err(problem) => problem,
-            }
-        }
-        Err(why) => Problem::malformed(why).with("field", "rate"),
+        Err(problem) => to_errors(&form, problem)?,
     };
-    if let Some(error) = address_form::error(&form, "seller", &problem) {
-        return render_page(caller, visit, None, Some(RejectedForm { form: &form, errors: [error].into() })).await;
-    }
-    let fields = FIELDS
-        .into_iter()
-        .zip(&values)
-        .map(|((field, input, why), value)| (input, field, if value.is_empty() { "needed" } else { why }));
-    let errors = reader.reject_refused(problem, &Vec::from_iter(fields))?;
     render_page(caller, visit, None, Some(RejectedForm { form: &form, errors })).await
 }
 
-/// The values in the order of [`FIELDS`].
-fn field_values(terms: Option<OrganisationTax>, language: Language) -> [String; 6] {
-    terms
-        .map(|OrganisationTax { terms: it, exemption_note, .. }| {
-            [it.seller, it.address, it.tax_id, it.prefix, rate_text(it.rate, language), exemption_note]
-        })
-        .unwrap_or_default()
+/// The terms are one setting, so the merged form replaces the version that it was merged with.
+async fn store(
+    app: &AppState,
+    caller: Caller,
+    form: &Form,
+    language: Language,
+    attempt: u32,
+) -> Result<(), ServiceError> {
+    let (stored, version) = app.receipts.get_tax_terms(caller).await?;
+    let form = form.merged_with(&fields(stored.clone(), language))?;
+    let [seller, address, tax_id, prefix, rate, exemption_note] =
+        FIELDS.map(|(field, ..)| form.text(field).replace("\r\n", "\n"));
+    let rate = parse_rate(&rate)?;
+    if rate.0 == 0 && exemption_note.is_empty() {
+        return Err(out_of_bounds("exemptionNote", "rate 0 requires a note"));
+    }
+    let postal_address = address_form::parse(&form, "seller").or_else(|| stored?.postal_address);
+    let terms =
+        OrganisationTax { terms: TaxTerms { seller, address, tax_id, prefix, rate }, exemption_note, postal_address };
+    let key = form.key.step(&format!("{version}/{attempt}"));
+    app.receipts.set_tax_terms(caller, &key, Some(version), terms).await.map(drop)
+}
+
+fn parse_rate(text: &str) -> Result<TaxRate, ServiceError> {
+    text.trim_end_matches('%').parse::<TaxPercent>().map(Into::into).map_err(|why| out_of_bounds("rate", why))
+}
+
+/// Attributes a refusal to a field. Any other problem is returned as it is.
+fn to_errors(form: &Form, problem: Problem) -> Result<FieldErrors, Problem> {
+    if let Some(error) = address_form::error(form, "seller", &problem) {
+        return Ok([error].into());
+    }
+    let fields =
+        FIELDS.map(|(field, input, why)| (input, field, if form.text(field).is_empty() { "needed" } else { why }));
+    FormReader::new(form).reject_refused(problem, &fields)
+}
+
+fn fields(saved: Option<OrganisationTax>, language: Language) -> Vec<Field> {
+    let postal_address = saved.as_ref().and_then(|it| it.postal_address.clone());
+    let values = saved.map(|OrganisationTax { terms: it, exemption_note, postal_address }| {
+        // The form has an address as free text only until its parts are filled in.
+        let address = if postal_address.is_some() { String::new() } else { it.address };
+        [it.seller, address, it.tax_id, it.prefix, rate_text(it.rate, language), exemption_note]
+    });
+    let term = |((name, ..), value): ((&str, &str, &str), String)| match name {
+        "sellerAddress" => Field::text(name, &value).labelled("address-line1"),
+        _ => Field::text(name, &value),
+    };
+    let part =
+        |(name, value): (String, String)| Field::text(&name, &value).labelled(&name.replace("seller-", "address-"));
+    let parts = address_form::values(Some(postal_address.unwrap_or_default()), "seller").into_iter().map(part);
+    FIELDS.into_iter().zip(values.unwrap_or_default()).map(term).chain(parts).collect()
 }
 
 async fn render_page(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     done: Option<&str>,
     refused: Option<RejectedForm<'_>>,
 ) -> Result<Response, Problem> {
@@ -106,10 +131,9 @@ async fn render_page(
             starts_at: moment(record.starts_at, event.zone(record.venue)),
         });
     }
-    let address = address_form::values(terms.clone().and_then(|it| it.postal_address), "seller");
-    let saved = FIELDS.map(|(field, ..)| field.to_owned()).into_iter().zip(field_values(terms, visit.language));
+    let fields = fields(terms, visit.language);
     let is_refused = refused.is_some();
-    let mut forms = form_state(saved.chain(address).collect(), refused, done);
+    let mut forms = form_state(&mut visit, &fields, refused, done);
     forms.values.insert("missing".to_owned(), missing.join(" "));
     let page = TaxPage { forms, behind, behind_count: records.len() as u64 };
     render_settings_page(caller, visit, PATH.to_owned(), is_refused, page).await

@@ -4,22 +4,24 @@ use super::fields::PlannerErrors;
 use super::form_state::{RejectedForm, form_state};
 use super::planner::drawing::draw_venue;
 use super::planner::venue::{choices, creation_dates, find_or_create, new_venue_fields, parse_new_venue, summarise};
-use super::profile_form::read_profile;
+use super::profile_form::{profile_fields, read_profile};
 use super::settings::render_settings_page;
+use crate::common::error::ServiceError;
+use crate::common::optimistic::retry_on_conflict;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::ZONES;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
-use crate::services::{VENUE_PROFILE_FIELDS, VenueChange};
+use crate::services::{AppState, VENUE_PROFILE_FIELDS, VenueChange};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
-use std::collections::BTreeMap;
 use std::time::Duration;
-use vestibule_engine::VenueId;
+use vestibule_engine::{Profile, VenueDetails, VenueId, venue_digest};
 use vestibule_web::views::{
     Forms, ListErrorView, NewVenuePage, PlanCorrection, PlanNote, VenueListPage, VenuePage, VenueStep,
 };
@@ -50,13 +52,13 @@ pub(crate) async fn create(caller: Caller, visit: Visit, request: Request) -> Re
     let (form, file) = Form::with_file(request, &app).await?;
     let mut now = new_venue_fields(Some(&form), String::new(), String::new());
     let mut wrong = PlannerErrors::new();
-    let Some(parsed) = parse_new_venue(&app, &form, file, &mut now, &mut wrong).await? else {
+    let Some(mut parsed) = parse_new_venue(&app, &form, file, &mut now, &mut wrong).await? else {
         let is_refused = !wrong.is_empty();
         let page = NewVenuePage { now, wrong };
         return render_settings_page(caller, visit, format!("{PATH}/new"), is_refused, page).await;
     };
     let known = with_retry(|| app.catalogue.list_own_venues(caller)).await?;
-    let venue = find_or_create(&app, caller, &form, &known, parsed.details, parsed.map).await?;
+    let venue = find_or_create(&app, caller, &form, &known, &mut parsed).await?;
     if parsed.notes.is_empty() {
         return visit.redirect(&format!("{PATH}/{venue}?done=venue"), None, None);
     }
@@ -81,36 +83,67 @@ pub(crate) async fn show_one(
 }
 
 /// `POST /organiser/settings/venues/{id}`
-pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+pub(crate) async fn save(
+    Id(id): Id<VenueId>,
+    caller: Caller,
+    mut visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
     let app = visit.app.clone();
+    let errors = match with_retry(|| retry_on_conflict(|attempt| store(&app, caller, id, &form, attempt))).await {
+        Ok(errors) if errors.is_empty() => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
+        Ok(errors) => errors,
+        Err(problem) => match problem.field() {
+            Some("venueId") => FieldErrors::from([("timeZone".to_owned(), "zone-dates")]),
+            Some(field) if form.has(field) => FieldErrors::from([(field.to_owned(), "text")]),
+            _ => {
+                visit.note_conflict(problem)?;
+                FieldErrors::new()
+            }
+        },
+    };
+    let rejected = RejectedForm { form: &form, errors };
+    render_venue(id, caller, visit, VenueFeedback { refused: Some(rejected), ..VenueFeedback::default() }).await
+}
+
+/// Saves the edited fields, or returns the errors.
+async fn store(
+    app: &AppState,
+    caller: Caller,
+    id: VenueId,
+    form: &Form,
+    attempt: u32,
+) -> Result<FieldErrors, ServiceError> {
+    let (venue, profile) = app.catalogue.get_own_venue(caller, id).await?;
+    let form = form.merged_with(&fields(&venue, &profile))?;
+    let digest = venue_digest(&venue, &profile);
     let mut reader = FormReader::new(&form);
     let change = VenueChange {
         texts: read_profile(&mut reader, VENUE_PROFILE_FIELDS, &["name"]),
         name: reader.edited_text("name"),
         city: reader.edited_text("city"),
         time_zone: reader.edited_text("timeZone"),
-        expected_digest: None,
+        expected_digest: Some(digest),
     };
-    if !reader.has_errors() {
-        let update = async || match app.catalogue.check_zone_correction(caller, id, change.clone()).await? {
-            Some((former, amend)) => {
-                app.runs.correct_time_zone(caller.organiser()?.organisation()?, former, amend).await
-            }
-            None => app.catalogue.update_venue(caller, id, &form.key, change.clone()).await.map(drop),
-        };
-        match with_retry(update).await {
-            Ok(()) => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
-            Err(problem) if problem.field() == Some("venueId") => {
-                reader.reject("timeZone", "zone-dates");
-            }
-            Err(problem) if form.has(problem.field().unwrap_or_default()) => {
-                reader.reject(problem.field().unwrap_or_default(), "text")
-            }
-            Err(problem) => return Err(problem),
-        }
+    if reader.has_errors() {
+        return Ok(reader.into_errors());
     }
-    let rejected = RejectedForm { form: &form, errors: reader.into_errors() };
-    render_venue(id, caller, visit, VenueFeedback { refused: Some(rejected), ..VenueFeedback::default() }).await
+    if let Some((former, amend)) = app.catalogue.check_zone_correction(caller, id, change.clone()).await? {
+        app.runs.correct_time_zone(caller.organiser()?.organisation()?, former, amend).await?;
+    } else {
+        app.catalogue.update_venue(caller, id, &form.key.step(&format!("{digest}/{attempt}")), change).await?;
+    }
+    Ok(FieldErrors::new())
+}
+
+fn fields(venue: &VenueDetails, profile: &Profile) -> Vec<Field> {
+    let mut fields = vec![
+        Field::text("name", &venue.name),
+        Field::text("city", &venue.city),
+        Field::text("timeZone", venue.time_zone.as_deref().unwrap_or_default()),
+    ];
+    fields.extend(profile_fields(VENUE_PROFILE_FIELDS, profile));
+    fields
 }
 
 /// What the last form left for a venue's page to show.
@@ -134,13 +167,6 @@ pub(super) async fn render_venue(
     let (venue, profile) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
     let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
     let bands = layout.map.categories.iter().map(|it| it.name.clone()).collect();
-    let mut saved: BTreeMap<String, String> =
-        [("name", venue.name), ("city", venue.city), ("timeZone", venue.time_zone.unwrap_or_default())]
-            .map(|(name, text)| (name.to_owned(), text))
-            .into();
-    for &(name, _) in VENUE_PROFILE_FIELDS {
-        saved.insert(name.to_owned(), profile.get(name).cloned().unwrap_or_default());
-    }
     let taken = Some(summarise(&layout));
     let (drawing, labels) = draw_venue(&layout.corrected_map, &profile);
     let is_refused = refused.is_some();
@@ -150,7 +176,7 @@ pub(super) async fn render_venue(
     let done = done.filter(|&name| name != "fix" || !is_correcting);
     let page = VenuePage {
         id: id.to_string(),
-        forms: Forms { list_error, ..form_state(saved, refused, done) },
+        forms: Forms { list_error, ..form_state(&mut visit, &fields(&venue, &profile), refused, done) },
         now: VenueStep { taken, drawing, zones: ZONES.clone(), notes, labels, ..VenueStep::default() },
         correction: PlanCorrection { bands, ..correction },
     };

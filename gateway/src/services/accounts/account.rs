@@ -1,6 +1,7 @@
 //! Account self-service: preferences, email confirmation and change, password reset and order history.
 
 use super::service::AccountService;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation;
 use crate::services::context::user_orders::complete_orders;
@@ -12,8 +13,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AccountChange, AccountPreferences, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress,
-    OrderView, Purpose, ReceivedTransfer, Timestamp,
+    Account, AccountChange, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress, OrderView, Patch,
+    PreferenceValue, Purpose, ReceivedTransfer, Timestamp,
 };
 use vestibule_notifications::links::received_pass_path;
 use vestibule_web::Language;
@@ -45,14 +46,19 @@ impl AccountService {
         [reminders, messages]: [Option<bool>; 2],
     ) -> Result<(), ServiceError> {
         let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
-        let before = account.wishes;
-        let wishes = AccountPreferences {
-            name: name.map(validation::parse_buyer_name).transpose()?.unwrap_or(before.name),
-            language: language.map_or(before.language, language_code),
-            reminders: reminders.unwrap_or(before.reminders),
-            messages: messages.unwrap_or(before.messages),
+        let values = [
+            name.map(validation::parse_buyer_name).transpose()?.map(PreferenceValue::Name),
+            language.map(language_code).map(PreferenceValue::Language),
+            reminders.map(PreferenceValue::Reminders),
+            messages.map(PreferenceValue::Messages),
+        ];
+        let patch = Patch::new(values.into_iter().flatten());
+        let change = if self.ctx.level.supports(Feature::SettingsPatches).await? {
+            AccountChange::PatchPreferences(patch)
+        } else {
+            AccountChange::Wish(patch.apply(&account.wishes)?)
         };
-        self.sessions.change_account(user, AccountChange::Wish(wishes)).await.map(drop)
+        self.sessions.change_account(user, change).await.map(drop)
     }
 
     pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {

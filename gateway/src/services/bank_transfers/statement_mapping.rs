@@ -2,9 +2,9 @@
 
 use super::service::BankTransferService;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::services::context::write_result::IntoWriteResult;
+use crate::common::optimistic::retry_on_conflict;
 use std::collections::BTreeMap;
-use vestibule_engine::{Currency, DirectoryCommand, GetSettings, OrganisationId, PutSetting, RequestId, Secret};
+use vestibule_engine::{Currency, GetSettings, OrganisationId};
 use vestibule_payments::bank::statement::{DateFormat, Mapping};
 
 const SETTING: &str = "statement-mappings";
@@ -81,8 +81,13 @@ impl BankTransferService {
         &self,
         organisation: OrganisationId,
     ) -> Result<Vec<(String, Mapping)>, ServiceError> {
+        Ok(self.read_mappings(organisation).await?.0)
+    }
+
+    /// The saved mappings, and the version of their setting.
+    async fn read_mappings(&self, organisation: OrganisationId) -> Result<(Vec<(String, Mapping)>, u64), ServiceError> {
         let setting = self.ctx.cluster.read(GetSettings(organisation)).await?.remove(SETTING);
-        Ok(setting.and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or_default())
+        Ok(setting.map(|it| (serde_json::from_str(&it.value.0).unwrap_or_default(), it.version)).unwrap_or_default())
     }
 
     /// Saves the mapping for files of this layout. An empty mapping removes the saved one.
@@ -92,16 +97,16 @@ impl BankTransferService {
         layout: &str,
         mapping: &Mapping,
     ) -> Result<(), ServiceError> {
-        let before = self.saved_mappings(organisation).await?;
-        let new = (*mapping != Mapping::default()).then(|| (layout.to_owned(), mapping.clone()));
-        let others = before.iter().filter(|(other, _)| other != layout).cloned();
-        let all: Vec<_> = new.into_iter().chain(others).take(LAYOUTS_MAX).collect();
-        if all == before {
-            return Ok(());
-        }
-        let value = serde_json::to_string(&all).ok().map(Secret);
-        let setting = PutSetting { organisation, name: SETTING.to_owned(), expected_version: None, value };
-        let applied = self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::PutSetting(setting));
-        applied.await?.into_write_result(None, |_| Ok(())).map(drop)
+        retry_on_conflict(|_| async {
+            let (before, version) = self.read_mappings(organisation).await?;
+            let new = (*mapping != Mapping::default()).then(|| (layout.to_owned(), mapping.clone()));
+            let others = before.iter().filter(|(other, _)| other != layout).cloned();
+            let all: Vec<_> = new.into_iter().chain(others).take(LAYOUTS_MAX).collect();
+            if all == before {
+                return Ok(());
+            }
+            self.ctx.write_setting(organisation, SETTING, version, &all).await
+        })
+        .await
     }
 }

@@ -24,6 +24,7 @@ pub(crate) struct OwnEvent {
 }
 
 /// A partial update of an event. `None` fields are unchanged.
+#[derive(Default, PartialEq, Eq)]
 pub(crate) struct EventChange {
     pub(crate) title: Option<String>,
     pub(crate) description: Option<String>,

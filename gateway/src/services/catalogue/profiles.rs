@@ -5,6 +5,7 @@ use super::events::OwnEvent;
 use super::service::CatalogueService;
 use super::venues::time_zone;
 use crate::cache::{CachedPicture, PictureName};
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::{self, LENGTH_FIELD, LENGTH_MINUTES_MAX, LOCAL_LENGTH_FIELD, RunningTime};
@@ -16,9 +17,9 @@ use crate::tokens::Caller;
 use bytes::Bytes;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    AccountNotice, AmendVenue, ChangeProfile, DirectoryCommand, EventId, FirstCommand, GetPricingDetails, GetProfiles,
-    GetVenueDetails, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, Refusal,
-    RequestId, ShardCommand, UserId, VenueDetails, VenueId, venue_digest,
+    AccountNotice, AmendProfile, AmendVenue, ChangeProfile, DirectoryCommand, EventId, FirstCommand, GetPricingDetails,
+    GetProfiles, GetVenueDetails, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf,
+    PutPicture, Refusal, RequestId, ShardCommand, UserId, VenueDetails, VenueId, venue_digest,
 };
 use vestibule_payments::bank::payee;
 
@@ -140,6 +141,27 @@ fn validate(kinds: &[(&str, ProfileFieldKind)], texts: &Profile) -> Result<Profi
     given.map(|(name, kind, text)| Ok((name.to_owned(), kind.validate(name, text)?))).collect()
 }
 
+/// New texts for some fields of a profile.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ProfilePatch {
+    pub(crate) texts: Profile,
+    /// Texts that the profile must still have. An empty one must be missing.
+    expected: Profile,
+}
+
+impl ProfilePatch {
+    /// A patch that applies whatever texts the fields have.
+    pub(crate) fn new(texts: Profile) -> Self {
+        Self { texts, expected: Profile::new() }
+    }
+
+    /// A patch that is refused if one of its fields has changed since `read`.
+    pub(crate) fn unless_changed_since(texts: Profile, read: &Profile) -> Self {
+        let expected = texts.keys().map(|name| (name.clone(), read.get(name).cloned().unwrap_or_default())).collect();
+        Self { texts, expected }
+    }
+}
+
 /// A partial update of a venue, excluding its seats. Fields that are `None` or absent are unchanged.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VenueChange {
@@ -185,7 +207,7 @@ impl CatalogueService {
         &self,
         event: OwnEvent,
         key: &IdempotencyKey,
-        texts: &Profile,
+        ProfilePatch { texts, expected }: &ProfilePatch,
     ) -> Result<WriteResult<()>, ServiceError> {
         let mut texts = validate(EVENT_PROFILE_FIELDS, texts)?;
         if texts.contains_key(LENGTH_FIELD) {
@@ -193,7 +215,8 @@ impl CatalogueService {
             texts.entry(LOCAL_LENGTH_FIELD.to_owned()).or_default();
             self.require_entry_days_within(event, RunningTime::stated(&texts)).await?;
         }
-        self.update_profile(event.by, key, ProfileOf::Event(event.id), texts).await
+        let change = ChangeProfile { by: event.by, of: ProfileOf::Event(event.id), texts };
+        self.send_catalogue_update(event.by, key, self.profile_command(change, expected).await?.to_command()).await
     }
 
     /// Refuses a shorter running time that ends before an entry day, whose tickets would stay on sale.
@@ -227,7 +250,7 @@ impl CatalogueService {
         caller: Caller,
         organisation: OrganisationId,
         key: &IdempotencyKey,
-        texts: &Profile,
+        ProfilePatch { texts, expected }: &ProfilePatch,
     ) -> Result<WriteResult<()>, ServiceError> {
         let organiser = caller.organiser()?;
         organiser.require_owner(organisation)?;
@@ -258,14 +281,23 @@ impl CatalogueService {
                 audit_notes::change(note, &self.read_profile(of).await?.remove(field).unwrap_or_default(), limit);
             }
         }
-        if !texts.contains_key("timeZone") {
-            return self.update_profile(by, key, of, texts).await;
+        let changes_documents = texts.contains_key("timeZone");
+        let first = self.profile_command(ChangeProfile { by, of, texts }, expected).await?;
+        if !changes_documents {
+            return self.send_catalogue_update(by, key, first.to_command()).await;
         }
         let request = key.request_id(&*self.ctx.ids, by);
-        let first = FirstCommand::ChangeProfile(ChangeProfile { by, of, texts });
         self.evict_after(
             self.ctx.change_document_details(organisation, DocumentScope::Organisation, request, first).await?,
         )
+    }
+
+    /// Until the cluster's level is raised, the engine cannot check `expected`.
+    async fn profile_command(&self, change: ChangeProfile, expected: &Profile) -> Result<FirstCommand, ServiceError> {
+        if expected.is_empty() || !self.ctx.level.supports(Feature::SettingsPatches).await? {
+            return Ok(FirstCommand::ChangeProfile(change));
+        }
+        Ok(FirstCommand::AmendProfile(AmendProfile { change, expected: expected.clone() }))
     }
 
     /// Notes the changes in the audit log, and tells the admins. This comes first, so that no failure hides a change.
@@ -309,7 +341,7 @@ impl CatalogueService {
         }
         check_name("name", name.as_deref().unwrap_or_default())?;
         check_line("city", city.as_deref().unwrap_or_default())?;
-        let expected_digest = Some(venue_digest(&before, &profile));
+        let expected_digest = change.expected_digest.or(Some(venue_digest(&before, &profile)));
         let texts = validate(VENUE_PROFILE_FIELDS, &texts)?;
         Ok(Some((
             before.time_zone,

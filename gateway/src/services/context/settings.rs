@@ -20,17 +20,18 @@ impl Context {
         Ok((serde_json::from_str(&setting.value.0).map_err(ServiceError::internal)?, setting.version))
     }
 
+    /// Replaces a setting if it still has the version that was read. Read and write inside
+    /// [`retry_on_conflict`](crate::common::optimistic::retry_on_conflict).
     pub(in crate::services) async fn write_setting(
         &self,
-        request: RequestId,
         organisation: OrganisationId,
         name: &str,
-        expected_version: Option<u64>,
+        read_version: u64,
         value: &(impl Serialize + Sync),
     ) -> Result<(), ServiceError> {
         let value = Some(Secret(serde_json::to_string(value).map_err(ServiceError::internal)?));
-        let put = PutSetting { organisation, name: name.to_owned(), expected_version, value };
-        self.cluster.directory(request, DirectoryCommand::PutSetting(put)).await?.outcome()?;
+        let put = PutSetting { organisation, name: name.to_owned(), expected_version: Some(read_version), value };
+        self.cluster.directory(RequestId(self.ids.draw()), DirectoryCommand::PutSetting(put)).await?.outcome()?;
         Ok(())
     }
 }

@@ -5,9 +5,11 @@ use super::service::NotificationService;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::optimistic::retry_on_conflict;
 use crate::common::validation::{self, check_lines, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
+use vestibule_api::bodies::settings::WordingPatch;
 use vestibule_engine::{
     DirectoryCommand, ERASED_ADDRESS, GetMessageRecipients, GetMessages, HolderMessage, LanguageCode, MESSAGE_LEN_MAX,
     OrderChanged, OrderId, OrderState, RelayJob, ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand,
@@ -53,6 +55,18 @@ pub(crate) fn validate_email_template(
     Ok(EmailTemplate { subject, text })
 }
 
+fn patched_email_template(
+    kind: EmailKind,
+    stored: &EmailTemplate,
+    WordingPatch { subject, text }: &WordingPatch,
+) -> Result<EmailTemplate, ServiceError> {
+    validate_email_template(
+        Some(kind),
+        subject.as_ref().unwrap_or(&stored.subject),
+        text.as_ref().unwrap_or(&stored.text),
+    )
+}
+
 /// An email that could not be delivered.
 pub(crate) struct Bounce {
     pub(crate) at: Timestamp,
@@ -78,12 +92,13 @@ impl NotificationService {
         Ok(())
     }
 
-    /// Stores an email template for the caller's organisation. `None` restores the default.
+    /// Replaces an email template of the caller's organisation. A `template` of `None` restores the default.
     pub(crate) async fn update_email_template(
         &self,
         caller: Caller,
         (kind, language): (EmailKind, Language),
         key: &IdempotencyKey,
+        expected_version: Option<u64>,
         template: Option<&EmailTemplate>,
     ) -> Result<WriteResult<()>, ServiceError> {
         audit_notes::action("mail-template");
@@ -91,8 +106,36 @@ impl NotificationService {
         self.update_organisation_setting(
             caller,
             key,
-            OrganisationSettings::with_wording(caller.organiser()?.organisation()?, kind, language, own),
+            OrganisationSettings::with_wording(
+                caller.organiser()?.organisation()?,
+                kind,
+                language,
+                expected_version,
+                own,
+            ),
         )
+        .await
+    }
+
+    /// Changes the subject or the text of an email template. A change that it already has is reported as a replay.
+    pub(crate) async fn patch_email_template(
+        &self,
+        caller: Caller,
+        which @ (kind, language): (EmailKind, Language),
+        key: &IdempotencyKey,
+        patch: &WordingPatch,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        retry_on_conflict(|attempt| async move {
+            let settings = self.get_notification_settings(caller).await?;
+            let stored = settings.wording(kind, language);
+            let template = patched_email_template(kind, &stored, patch)?;
+            if template == stored {
+                return Ok(WriteResult { value: (), replayed: true, index: 0 });
+            }
+            let key = if attempt == 0 { key.clone() } else { IdempotencyKey::new(None) };
+            let version = settings.wording_version(kind, language);
+            self.update_email_template(caller, which, &key, Some(version), Some(&template)).await
+        })
         .await
     }
 
@@ -102,9 +145,20 @@ impl NotificationService {
         key: &IdempotencyKey,
         colour: &str,
     ) -> Result<WriteResult<()>, ServiceError> {
+        self.replace_brand_colour(caller, key, None, colour).await
+    }
+
+    /// Like [`Self::update_brand_colour`], but fails if `expected_version` does not match.
+    pub(crate) async fn replace_brand_colour(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        expected_version: Option<u64>,
+        colour: &str,
+    ) -> Result<WriteResult<()>, ServiceError> {
         let colour =
             parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "expected a hex colour such as #ffc72c"))?;
-        let command = OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour);
+        let command = OrganisationSettings::with_colour(caller.organiser()?.organisation()?, expected_version, colour);
         let written = self.update_organisation_setting(caller, key, command).await?;
         self.ctx.event_cache.evict_all();
         self.ctx.site_brand.expire();
@@ -139,6 +193,17 @@ impl NotificationService {
             self.ctx.site().url("/"),
         );
         Ok(Email::sample(kind, facts, template, String::new())?)
+    }
+
+    /// Renders an email as it would be after `patch`.
+    pub(crate) async fn preview_patched_email(
+        &self,
+        caller: Caller,
+        (kind, language): (EmailKind, Language),
+        patch: &WordingPatch,
+    ) -> Result<Email, ServiceError> {
+        let stored = self.get_notification_settings(caller).await?.wording(kind, language);
+        self.preview_email(caller, kind, language, Some(&patched_email_template(kind, &stored, patch)?)).await
     }
 
     /// Renders an announcement as the showtime's ticket holders would receive it.

@@ -3,14 +3,13 @@
 
 use super::service::NotificationService;
 use crate::common::error::ServiceError;
-use vestibule_engine::{DirectoryCommand, GetSettings, OrganisationId, PutSetting, Refusal, RequestId, Secret};
+use crate::common::optimistic::retry_on_conflict;
+use vestibule_engine::{GetSettings, OrganisationId, RequestId};
 
 const PER_HOUR_MAX: usize = 30;
 const HOUR_MILLIS: u64 = 60 * 60 * 1_000;
 /// The setting's value lists the time and the truncated request id of each email, oldest first.
 const SETTING: &str = "test-emails";
-/// How often the count is read again after a concurrent change.
-const ATTEMPTS_MAX: usize = 5;
 
 impl NotificationService {
     /// Counts a test email, or fails if the limit is reached. A retry with the same request id counts once.
@@ -19,9 +18,9 @@ impl NotificationService {
         organisation: OrganisationId,
         request: RequestId,
     ) -> Result<(), ServiceError> {
-        for _ in 0..ATTEMPTS_MAX {
+        retry_on_conflict(|_| async {
             let setting = self.ctx.cluster.read(GetSettings(organisation)).await?.remove(SETTING);
-            let expected_version = Some(setting.as_ref().map_or(0, |setting| setting.version));
+            let version = setting.as_ref().map_or(0, |setting| setting.version);
             let mut sent: Vec<(u64, u64)> =
                 setting.and_then(|setting| serde_json::from_str(&setting.value.0).ok()).unwrap_or_default();
             let now = self.ctx.clock.now().0;
@@ -36,14 +35,8 @@ impl NotificationService {
                 return Err(ServiceError::TestEmailLimit { max: PER_HOUR_MAX, retry_after_secs });
             }
             sent.push((now, id));
-            let value = Some(Secret(serde_json::to_string(&sent).map_err(ServiceError::internal)?));
-            let put = PutSetting { organisation, name: SETTING.to_owned(), expected_version, value };
-            let applied =
-                self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::PutSetting(put)).await?;
-            if !matches!(applied.result, Err(Refusal::VersionMismatch { .. })) {
-                return Ok(applied.outcome().map(drop)?);
-            }
-        }
-        Err(ServiceError::Unavailable("too many test emails are being sent at once".to_owned()))
+            self.ctx.write_setting(organisation, SETTING, version, &sent).await
+        })
+        .await
     }
 }

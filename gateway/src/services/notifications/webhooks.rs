@@ -4,6 +4,7 @@ use super::service::NotificationService;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::optimistic::retry_on_conflict;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use futures::future::try_join_all;
@@ -27,8 +28,6 @@ use vestibule_notifications::{
 const LOG_LEN: usize = 100;
 /// How often a request polls for the result of a test webhook.
 const TEST_POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// The maximum number of attempts when an update conflicts with a concurrent one.
-const UPDATE_ATTEMPTS_MAX: usize = 3;
 
 /// A partial update of an endpoint. `None` fields are unchanged.
 #[derive(Debug, Clone, Default)]
@@ -36,6 +35,8 @@ pub(crate) struct EndpointChange {
     pub(crate) url: Option<String>,
     pub(crate) events: Option<Vec<String>>,
     pub(crate) is_on: Option<bool>,
+    /// The version that the endpoint must still have. Without one, the change is merged with concurrent ones.
+    pub(crate) expected_version: Option<u64>,
 }
 
 /// One attempt in an endpoint's delivery log.
@@ -58,6 +59,18 @@ fn validate_event_types(mut events: Vec<String>) -> Result<Vec<String>, ServiceE
     events.sort();
     events.dedup();
     if events.is_empty() { Err(out_of_bounds("events", "expected at least one event type, or *")) } else { Ok(events) }
+}
+
+fn check_flow(flow: WebhookFlow) -> Result<(), ServiceError> {
+    for (field, value, max) in [
+        ("perSecond", flow.per_second, WebhookFlow::PER_SECOND_MAX),
+        ("maxConnections", flow.max_connections, WebhookFlow::CONNECTIONS_MAX),
+    ] {
+        if value.is_some_and(|value| !(1..=max).contains(&value)) {
+            return Err(out_of_bounds(field, format!("expected a number from 1 to {max}")));
+        }
+    }
+    Ok(())
 }
 
 /// A non-zero short form of a request id, stored in an endpoint to detect retries.
@@ -127,27 +140,27 @@ impl NotificationService {
         Ok(written)
     }
 
-    /// Applies `change` to the current endpoint, retrying on version conflicts. A no-op is reported as a replay.
+    /// Applies `change` to the current endpoint. A no-op is reported as a replay.
     async fn compare_and_swap_endpoint(
         &self,
         caller: Caller,
         name: &str,
+        expected_version: Option<u64>,
         change: impl Fn(&mut Endpoint),
     ) -> Result<WriteResult<Endpoint>, ServiceError> {
-        for _ in 0..UPDATE_ATTEMPTS_MAX {
+        let attempt = |_| async {
             let before = self.get_webhook_endpoint(caller, name).await?;
             let mut after = before.clone();
             change(&mut after);
             if after == before {
                 return Ok(WriteResult { value: after, replayed: true, index: 0 });
             }
+            after.version = expected_version.unwrap_or(before.version);
             let command = after.stored(caller.organiser()?.organisation()?);
             let applied = self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), command).await?;
-            if !matches!(applied.result, Err(Refusal::VersionMismatch { .. })) {
-                return applied.into_write_result(None, |_| Ok(after));
-            }
-        }
-        Err(ServiceError::Unavailable("the endpoint is being modified concurrently: try again".to_owned()))
+            applied.into_write_result(None, |_| Ok(after))
+        };
+        if expected_version.is_some() { attempt(0).await } else { retry_on_conflict(attempt).await }
     }
 
     /// Updates an endpoint. If it is enabled, its pending deliveries are retried immediately.
@@ -159,7 +172,7 @@ impl NotificationService {
     ) -> Result<Endpoint, ServiceError> {
         let url = change.url.as_deref().map(|url| self.validate_webhook_url(url)).transpose()?;
         let events = change.events.map(validate_event_types).transpose()?;
-        let written = self.compare_and_swap_endpoint(caller, name, |endpoint| {
+        let written = self.compare_and_swap_endpoint(caller, name, change.expected_version, |endpoint| {
             url.iter().for_each(|url| endpoint.url.clone_from(url));
             events.iter().for_each(|events| endpoint.events.clone_from(events));
             endpoint.switch(
@@ -181,24 +194,23 @@ impl NotificationService {
         endpoint.map(|endpoint| organisation.webhook_flow(endpoint.id)).ok_or(ServiceError::NoSuchEndpoint)
     }
 
-    /// Replaces an endpoint's ordering and limits.
-    pub(crate) async fn set_webhook_flow(
+    /// Changes an endpoint's ordering and limits.
+    pub(crate) async fn update_webhook_flow(
         &self,
         caller: Caller,
         name: &str,
-        flow: WebhookFlow,
+        change: impl Fn(&mut WebhookFlow),
     ) -> Result<(), ServiceError> {
-        let endpoint = self.get_webhook_endpoint(caller, name).await?;
-        for (field, value, max) in [
-            ("perSecond", flow.per_second, WebhookFlow::PER_SECOND_MAX),
-            ("maxConnections", flow.max_connections, WebhookFlow::CONNECTIONS_MAX),
-        ] {
-            if value.is_some_and(|value| !(1..=max).contains(&value)) {
-                return Err(out_of_bounds(field, format!("expected a number from 1 to {max}")));
-            }
-        }
-        let command = flow.stored(caller.organiser()?.organisation()?, endpoint.id);
-        self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await?;
+        let endpoint = self.get_webhook_endpoint(caller, name).await?.id;
+        retry_on_conflict(|_| async {
+            let organisation = self.get_notification_settings(caller).await?;
+            let mut flow = organisation.webhook_flow(endpoint);
+            change(&mut flow);
+            check_flow(flow)?;
+            let command = flow.stored(organisation.id, endpoint, Some(organisation.webhook_flow_version(endpoint)));
+            self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await
+        })
+        .await?;
         wait_for_relay_cache_expiry().await;
         Ok(())
     }
@@ -221,7 +233,7 @@ impl NotificationService {
                 endpoint.former = (!ends_now).then(|| (former, self.ctx.clock.now() + SECRET_OVERLAP));
             }
         };
-        self.compare_and_swap_endpoint(caller, name, renew).await
+        self.compare_and_swap_endpoint(caller, name, None, renew).await
     }
 
     /// Deletes an endpoint and drops its pending deliveries.
@@ -232,7 +244,8 @@ impl NotificationService {
         // discarded when they become due.
         self.retry_or_drop_in_all_groups(WEBHOOKS, Lanes::Of(endpoint.id), DeadLetterAction::Drop).await?;
         let organisation = caller.organiser()?.organisation()?;
-        for command in [WebhookFlow::default().stored(organisation, endpoint.id), endpoint.removed(organisation)] {
+        for command in [WebhookFlow::default().stored(organisation, endpoint.id, None), endpoint.removed(organisation)]
+        {
             self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await?;
         }
         Ok(())

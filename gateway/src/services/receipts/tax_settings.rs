@@ -13,9 +13,10 @@ use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
 use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, GetPricingDetails, GetPricingOptions, GetTaxGaps, InGroup,
-    Job, Millis, OrganisationId, PutSetting, Secret, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, GetPricingOptions, GetTaxGaps, InGroup, Job, Millis,
+    OrganisationId, Patch, PutSetting, Secret, SettingValue, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
     TaxGapFilter, TaxRate, TaxTerms,
 };
 
@@ -31,8 +32,9 @@ pub(crate) struct TaxSettings {
 }
 
 impl ReceiptService {
-    pub(crate) async fn get_tax_terms(&self, caller: Caller) -> Result<Option<OrganisationTax>, ServiceError> {
-        self.ctx.organisation_tax_terms(caller.organiser()?.organisation()?).await
+    /// The terms, and their version.
+    pub(crate) async fn get_tax_terms(&self, caller: Caller) -> Result<(Option<OrganisationTax>, u64), ServiceError> {
+        self.ctx.read_setting(caller.organiser()?.organisation()?, TAX_SETTING, Consistency::Linearizable).await
     }
 
     pub(crate) async fn get_tax_settings(&self, caller: Caller) -> Result<TaxSettings, ServiceError> {
@@ -40,10 +42,12 @@ impl ReceiptService {
     }
 
     /// Stores the terms and copies them. A showtime that cannot be updated is listed, and its job updates it later.
+    /// Fails if `expected_version` does not match.
     pub(crate) async fn set_tax_terms(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
+        expected_version: Option<u64>,
         mut terms: OrganisationTax,
     ) -> Result<WriteResult<TaxSettings>, ServiceError> {
         let organiser = caller.organiser()?;
@@ -59,7 +63,7 @@ impl ReceiptService {
         if before.is_some_and(|before| before.exemption_note != note) {
             self.ctx.freeze_documents(organisation, DocumentScope::Organisation).await?;
         }
-        let setting = PutSetting { organisation, name: TAX_SETTING.to_owned(), expected_version: None, value };
+        let setting = PutSetting { organisation, name: TAX_SETTING.to_owned(), expected_version, value };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let first = FirstCommand::PutSetting(setting);
         let applied =
@@ -163,39 +167,34 @@ impl ReceiptService {
         )
     }
 
-    /// A showtime's own rate and exemption note.
-    pub(crate) async fn get_own_rate(
+    /// Changes a showtime's own rate, its exemption note, or both.
+    pub(crate) async fn patch_own_rate(
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<Option<(TaxRate, String)>, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
-        Ok(self.ctx.cluster.read(GetPricingDetails(id)).await?.own_tax)
-    }
-
-    pub(crate) async fn set_own_rate(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        (rate, note): (Option<TaxRate>, &str),
         key: &IdempotencyKey,
+        mut patch: Patch<SettingValue>,
     ) -> Result<WriteResult<()>, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let note = parse_note(note)?;
-        if rate == Some(TaxRate(0)) && note.is_empty() {
+        let removes_rate = patch.values.contains(&SettingValue::TaxRate(None));
+        for value in &mut patch.values {
+            if let SettingValue::ExemptionNote(note) = value {
+                *note = parse_note(note)?;
+                if removes_rate {
+                    note.clear();
+                }
+            }
+        }
+        let before = self.ctx.read_settings(id).await?.settings;
+        let after = Patch::new(patch.values.clone()).apply(&before)?;
+        if after.tax_rate == Some(TaxRate(0)) && after.exemption_note.is_empty() {
             return Err(out_of_bounds("exemptionNote", "rate 0 requires the reason for the exemption"));
         }
         self.ctx.freeze_documents(showtime.info.organisation, DocumentScope::Event(showtime.info.event)).await?;
-        let [before, after] = [self.get_own_rate(caller, id).await?.map(|it| it.0), rate]
+        let [before, after] = [before.tax_rate, after.tax_rate]
             .map(|it| it.map(|it| TaxPercent::from(it).to_string()).unwrap_or_default());
         audit_notes::change("tax-rate", before, after);
-        self.ctx
-            .change_showtime(
-                id,
-                key.request_id(&*self.ctx.ids, caller.user),
-                vec![ShowtimeChange::OwnTaxRate(rate.map(|rate| (rate, note)))],
-            )
-            .await
+        self.ctx.patch_settings(id, key.request_id(&*self.ctx.ids, caller.user), patch).await
     }
 }
 

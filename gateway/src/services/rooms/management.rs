@@ -5,24 +5,21 @@
 
 use super::room::Room;
 use super::service::RoomService;
-use super::settings::{changed_settings, new_room, new_run, queue_patch};
+use super::settings::{changed_settings, new_room, new_run, queue_patch, run_patch};
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_room, no_such_ticket};
 use crate::common::idempotency::{IdempotencyKey, step};
+use crate::common::optimistic::retry_on_conflict;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use futures::future::try_join_all;
 use std::sync::Arc;
-use vestibule_api::Code;
 use vestibule_api::bodies::rooms::{RoomInput, RoomRunInput};
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_engine::{
     ChangeRoom, DirectoryCommand, GetRooms, OrganisationId, Outcome, PurgeShowtime, Refusal, RequestId, RoomChange,
-    RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId, UpdateSale,
+    RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId,
 };
-
-/// How often a change without `If-Match` is tried while others change the room.
-const ATTEMPTS_MAX: u32 = 3;
 
 /// A room after a write. The index is that of the run's group, or 0.
 type Written = Result<WriteResult<Arc<Room>>, ServiceError>;
@@ -58,7 +55,7 @@ impl RoomService {
         try_join_all(records.into_iter().map(|record| self.with_run(record, true))).await
     }
 
-    /// Changes a room and its current run.
+    /// Changes a room and its current run. Without `expected_version`, the change is merged with concurrent ones.
     pub(crate) async fn update_room(
         &self,
         caller: Caller,
@@ -67,21 +64,12 @@ impl RoomService {
         input: &RoomInput,
         expected_version: Option<u64>,
     ) -> Written {
-        let mut request = key.request_id(&*self.ctx.ids, caller.user);
-        let mut attempts = 1;
-        loop {
-            match self.try_update(caller, id, request, input, expected_version).await {
-                Err(error)
-                    if error.code() == Code::VersionMismatch
-                        && expected_version.is_none()
-                        && attempts < ATTEMPTS_MAX =>
-                {
-                    request = step(request, "again");
-                    attempts += 1;
-                }
-                result => return result,
-            }
-        }
+        let first = key.request_id(&*self.ctx.ids, caller.user);
+        let attempt = |number| {
+            let request = (0..number).fold(first, |request, _| step(request, "again"));
+            self.try_update(caller, id, request, input, expected_version)
+        };
+        if expected_version.is_some() { attempt(0).await } else { retry_on_conflict(attempt).await }
     }
 
     async fn try_update(
@@ -103,9 +91,13 @@ impl RoomService {
         let mut index = 0;
         // The run comes first, because only its group knows which changes are too late.
         if expected == before.version && sale != room.sale && before.ends_at() > now {
-            let command = ShardCommand::UpdateSale(UpdateSale { showtime: run, patch });
-            let applied = self.ctx.cluster.shard(run.group(), step(request, "run"), command).await?;
-            index = applied.into_write_result(None, Ok)?.index;
+            index = match self.ctx.patch_settings(run, step(request, "run"), run_patch(&patch, &room.sale)).await {
+                // A concurrent change has reached the run, and gives the room its next version.
+                Err(ServiceError::Refused { refusal: Refusal::EditConflict, .. }) => {
+                    return Err(Refusal::VersionMismatch { expected, actual: expected.saturating_add(1) }.into());
+                }
+                written => written?.index,
+            };
         }
         let change = RoomChange::Update { expected_version: Some(expected), settings, sale };
         let WriteResult { value: version, replayed, .. } =

@@ -2,17 +2,15 @@
 
 use super::service::RoomService;
 use crate::common::error::ServiceError;
+use crate::common::optimistic::retry_on_conflict;
 use std::collections::BTreeMap;
-use vestibule_api::Code;
 use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_api::convert::rooms::RoomOptions;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{GetRooms, OrganisationId, RequestId, RoomId, RoomRecord};
+use vestibule_engine::{GetRooms, OrganisationId, RoomId, RoomRecord};
 
 const SETTING: &str = "room-options";
 const NAMES: [&str; 5] = ["enabled", "renew", "crossSite", "autoAdmit", "openEnded"];
-/// How often a write is tried while others change rooms of the organisation.
-const ATTEMPTS_MAX: u32 = 8;
 
 /// By room and name: the room's version when the switch was set, and its value. The version keeps a replayed request
 /// from undoing a later one.
@@ -73,8 +71,7 @@ impl RoomService {
         if values == [None; 5] {
             return Ok(());
         }
-        let mut attempts = 1;
-        loop {
+        retry_on_conflict(|_| async {
             let (mut stored, read): (Stored, _) =
                 self.ctx.read_setting(organisation, SETTING, Consistency::Linearizable).await?;
             for (name, value) in NAMES.into_iter().zip(values).filter_map(|(name, value)| Some((name, value?))) {
@@ -85,14 +82,8 @@ impl RoomService {
             }
             let rooms = self.ctx.cluster.read(GetRooms(organisation)).await?;
             stored.retain(|id, _| rooms.iter().any(|it| it.room.0 == *id));
-            match self
-                .ctx
-                .write_setting(RequestId(self.ctx.ids.draw()), organisation, SETTING, Some(read), &stored)
-                .await
-            {
-                Err(error) if error.code() == Code::VersionMismatch && attempts < ATTEMPTS_MAX => attempts += 1,
-                result => return result,
-            }
-        }
+            self.ctx.write_setting(organisation, SETTING, read, &stored).await
+        })
+        .await
     }
 }

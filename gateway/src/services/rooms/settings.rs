@@ -6,7 +6,7 @@ use crate::common::validation::check_name;
 use url::Url;
 use vestibule_api::bodies::rooms::{RoomInput, RoomMethod, RoomRunInput};
 use vestibule_api::convert::time::time_text;
-use vestibule_engine::{Method, Millis, RoomSettings, Sale, SalePatch, Timestamp};
+use vestibule_engine::{Method, Millis, Patch, RoomSettings, Sale, SalePatch, SettingValue, Timestamp};
 
 const DAY_SECS: u64 = 24 * 60 * 60;
 /// The engine needs an end for every run. Without a chosen one, a run is given this long, and is extended in time.
@@ -84,6 +84,10 @@ pub(super) fn queue_patch(room: &Room, input: &RoomInput, now: Timestamp) -> Res
         closes_at: input.closes_at.flatten().map(|at| Some(at.into())),
         ..limits_patch(before, input)?
     };
+    if patch.session_ttl.is_none() && input.session_total_seconds.is_none() {
+        patch.hold_ttl.take_if(|it| *it == before.hold_ttl);
+        patch.hold_total_max.take_if(|it| *it == before.hold_total_max);
+    }
     let loses_end = input.closes_at == Some(None);
     let moves_open_ended = input.closes_at.is_none() && input.opens_at.is_some() && room.is_open_ended();
     if loses_end || moves_open_ended {
@@ -99,6 +103,24 @@ pub(super) fn queue_patch(room: &Room, input: &RoomInput, now: Timestamp) -> Res
     }
     after.validate_for_room()?;
     Ok(patch)
+}
+
+/// A [`queue_patch`] for the run's group. Some of its values are derived from `read`, so it expects those of `read`.
+pub(super) fn run_patch(patch: &SalePatch, read: &Sale) -> Patch<SettingValue> {
+    let fields = [
+        patch.method.map(|new| [new, read.method].map(SettingValue::Method)),
+        patch.prequeue_at.map(|new| [new, read.prequeue_at].map(SettingValue::PrequeueAt)),
+        patch.opens_at.map(|new| [new, read.opens_at].map(SettingValue::OpensAt)),
+        patch.closes_at.map(|new| [new, read.closes_at].map(SettingValue::ClosesAt)),
+        patch.rate_per_minute.map(|new| [new, read.admission.rate_per_minute].map(SettingValue::RatePerMinute)),
+        patch.active_max.map(|new| [new, read.admission.active_max].map(SettingValue::ActiveMax)),
+        patch.claim_ttl.map(|new| [new, read.admission.claim_ttl].map(SettingValue::ClaimTtl)),
+        patch.session_ttl.map(|new| [new, read.admission.session_ttl].map(SettingValue::SessionTtl)),
+        patch.hold_ttl.map(|new| [new, read.hold_ttl].map(SettingValue::HoldTtl)),
+        patch.hold_total_max.map(|new| [new, read.hold_total_max].map(SettingValue::HoldTotalMax)),
+    ];
+    let (values, expected) = fields.into_iter().flatten().map(|[new, before]| (new, before)).unzip();
+    Patch { values, expected }
 }
 
 /// The next end of a run without a chosen one, if its current end is near.

@@ -1,11 +1,12 @@
 //! Records the dates that did not get all settings of a long change, because its request has long been answered.
 
 use crate::common::error::ServiceError;
+use crate::common::optimistic::retry_on_conflict;
 use crate::services::context::Context;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_cluster::Consistency;
-use vestibule_engine::{EventId, OrganisationId, RequestId, ShowtimeId};
+use vestibule_engine::{EventId, OrganisationId, ShowtimeId};
 
 /// The name of the organisation's setting, whose value is a JSON list.
 const SETTING: &str = "omitted-dates";
@@ -48,8 +49,12 @@ impl OmittedDates {
         Ok(all.into_iter().find(|it| it.event == event).unwrap_or_else(|| Self::none(event, 0)))
     }
 
-    /// Adds to the record of the same change, or replaces that of an earlier one. Fails if another gateway was faster.
+    /// Adds to the record of the same change, or replaces that of an earlier one.
     pub(super) async fn store(self, ctx: &Context, organisation: OrganisationId) -> Result<(), ServiceError> {
+        retry_on_conflict(|_| self.clone().try_store(ctx, organisation)).await
+    }
+
+    async fn try_store(self, ctx: &Context, organisation: OrganisationId) -> Result<(), ServiceError> {
         let (before, version) = ctx.read_setting::<Vec<Self>>(organisation, SETTING, Consistency::Linearizable).await?;
         let mut all = before.clone();
         match all.iter_mut().find(|it| it.event == self.event) {
@@ -63,7 +68,7 @@ impl OmittedDates {
         }
         all.sort_by_key(|it| (it.count() > 0, it.change));
         all.drain(..all.len().saturating_sub(EVENTS_MAX));
-        ctx.write_setting(RequestId(ctx.ids.draw()), organisation, SETTING, Some(version), &all).await
+        ctx.write_setting(organisation, SETTING, version, &all).await
     }
 
     fn add(&mut self, other: Self) {

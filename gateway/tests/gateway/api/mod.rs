@@ -2,6 +2,7 @@
 
 mod api_conventions;
 mod api_settings;
+mod concurrent_patches;
 mod grpc;
 mod grpc_fields;
 mod live;

@@ -2,6 +2,7 @@
 
 mod about;
 mod branding;
+mod concurrent_forms;
 mod search;
 mod settings;
 mod venue_files;

@@ -291,11 +291,8 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     let shown = bob.open(&dashboard).await.expect(200, "console");
     assert!(shown.contains("Active visitors") && !shown.contains("Tickets sold"), "{}", shown.html);
     bob.submit(&format!("{dashboard}/pace"), &[("rate", "40"), ("inside", "9")]).await.expect(200, "console");
-    let saved = ann.page.form(&own);
-    let unedited = saved.iter().filter_map(|(name, value)| Some((name.strip_prefix("was-")?, value.as_str())));
-    let edited: Vec<_> =
-        unedited.map(|(name, value)| (name, if name == "room-name" { "Sale" } else { value })).collect();
-    assert!(ann.submit(&own, &edited).await.contains("The settings have been saved."), "{}", ann.page.html);
+    let saved = ann.submit_as_shown(&own, &[("room-name", "Sale")]).await;
+    assert!(saved.contains("The settings have been saved."), "{}", saved.html);
 
     assert!(ann.submit(&format!("{own}/secret"), &[]).await.contains("The previous key is accepted until"));
     assert_eq!(ann.submit(&format!("{own}/run"), &[("run-method", "draw")]).await.status, 422);

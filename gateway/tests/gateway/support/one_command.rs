@@ -37,7 +37,8 @@ pub fn record(group: GroupId, envelope: &[u8]) {
         .find(|word| !["Identity", "Staff"].contains(word))
         .unwrap();
     // Like the audit log, the time at which an API key was last used is no part of the change.
-    if !INITIALISATIONS.contains(&name) && !text.contains("UseKey(") {
+    // Outside a job, `FinishJob` changes nothing: a concurrent request has finished the same job.
+    if !INITIALISATIONS.contains(&name) && !text.contains("UseKey(") && name != "FinishJob" {
         let _ = COMMANDS.try_with(|commands| commands.borrow_mut().push(name.to_owned()));
     }
 }

@@ -6,7 +6,7 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::organiser::form_state::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
-use crate::pages::organiser::profile_form::read_profile;
+use crate::pages::organiser::profile_form::{normalise_profile, profile_fields, read_profile};
 use crate::pages::organiser::stats::outstanding;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
@@ -16,8 +16,8 @@ use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{
-    BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, debt_totals, ledger_line_kind, ledger_line_method,
-    ledger_line_reference,
+    BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, ProfilePatch, debt_totals, ledger_line_kind,
+    ledger_line_method, ledger_line_reference,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -52,25 +52,35 @@ pub(crate) async fn show_ledger(caller: Caller, visit: Visit, query: Query) -> R
 }
 
 /// `POST /organiser/money/bank`
-pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+pub(crate) async fn save_bank(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
+    let profile =
+        with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
+    let merged =
+        visit.merge(&normalise_profile(&form, BANK_ACCOUNT_FIELDS), &profile_fields(BANK_ACCOUNT_FIELDS, &profile));
     // Both fields are required, unless both are empty, which removes the account.
     let needed = ["accountHolder", "iban"];
-    let is_removed = needed.iter().all(|name| form.text(name).is_empty());
-    let mut reader = FormReader::new(&form);
+    let is_removed = needed.iter().all(|name| merged.text(name).is_empty());
+    let mut reader = FormReader::new(&merged);
     let texts = read_profile(&mut reader, BANK_ACCOUNT_FIELDS, if is_removed { &[] } else { &needed });
-    if let Err(errors) = reader.finish(()) {
-        let refused = Some(RejectedForm { form: &form, errors });
-        return render_ledger(caller, visit, Extras { refused, ..Extras::default() }).await;
-    }
-    match with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await {
-        Ok(_) => visit.redirect(&format!("{PATH}?done=bank#bank"), None, None),
-        Err(problem) if problem.code() == Code::SignInAgain => {
-            visit.redirect(&format!("/account/verify?next={PATH}%23bank"), None, None)
+    if !reader.has_errors() && !visit.has_conflicts() {
+        let patch = ProfilePatch::unless_changed_since(texts, &profile);
+        let mut saved = Ok(());
+        if !patch.texts.is_empty() {
+            let update = || app.catalogue.update_seller_profile(caller, organisation, &form.key, &patch);
+            saved = with_retry(update).await.map(drop);
         }
-        Err(problem) => Err(problem),
+        match saved {
+            Ok(()) => return visit.redirect(&format!("{PATH}?done=bank#bank"), None, None),
+            Err(problem) if problem.code() == Code::SignInAgain => {
+                return visit.redirect(&format!("/account/verify?next={PATH}%23bank"), None, None);
+            }
+            Err(problem) => visit.note_conflict(problem)?,
+        }
     }
+    let refused = Some(RejectedForm { form: &form, errors: reader.into_errors() });
+    render_ledger(caller, visit, Extras { refused, ..Extras::default() }).await
 }
 
 /// `POST /organiser/money/unmatched`
@@ -122,7 +132,7 @@ pub(super) async fn render_finance_page(
 
 async fn render_ledger(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     Extras { query, refused, unreadable, list_error }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -130,9 +140,7 @@ async fn render_ledger(
     let asked = |name| query.and_then(|query| query.text(name)).filter(|text| !text.is_empty());
     let profile =
         with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
-    let saved =
-        BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
-    let mut forms = form_state(saved.collect(), refused, asked("done"));
+    let mut forms = form_state(&mut visit, &profile_fields(BANK_ACCOUNT_FIELDS, &profile), refused, asked("done"));
     forms.list_error = list_error;
     let [from, to] = ["from", "to"].map(|name| {
         forms.values.insert(name.to_owned(), asked(name).unwrap_or_default().to_owned());

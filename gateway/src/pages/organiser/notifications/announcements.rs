@@ -1,6 +1,6 @@
 //! Announcements to all ticket holders of a showtime. Sending requires confirmation.
 
-use super::{form_state, parse_template, render_notifications_page, unvalidated_template};
+use super::{form_with_values, parse_template, render_notifications_page, unvalidated_template};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::show_with_changes;
@@ -28,7 +28,7 @@ pub(crate) async fn show_page(
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    render_page(id, caller, visit, form_state([], FieldErrors::new(), query.text("done")), false).await
+    render_page(id, caller, visit, form_with_values([], FieldErrors::new(), query.text("done")), false).await
 }
 
 /// `POST /organiser/showtimes/{id}/messages`
@@ -53,7 +53,7 @@ pub(crate) async fn send(
         id,
         caller,
         visit,
-        form_state(["subject", "text"].map(|name| (name, form.text(name))), wrong, None),
+        form_with_values(["subject", "text"].map(|name| (name, form.text(name))), wrong, None),
         asks,
     )
     .await

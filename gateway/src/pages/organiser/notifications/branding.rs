@@ -1,11 +1,14 @@
 //! The settings page for an organisation's logo and colour.
 
-use super::{form_state, render_notifications_page};
+use super::render_notifications_page;
 use crate::cache::logo_name;
 use crate::common::error::ServiceError;
+use crate::common::optimistic::retry_on_conflict;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::image_error_reason;
+use crate::pages::organiser::form_state::{RejectedForm, form_state};
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::retry::with_retry;
@@ -15,7 +18,7 @@ use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
 use bytes::Bytes;
-use vestibule_notifications::{colour_text, parse_colour};
+use vestibule_notifications::{OrganisationSettings, colour_text, parse_colour};
 use vestibule_web::views::BrandingPage;
 
 pub(super) const PATH: &str = "/organiser/settings/branding";
@@ -26,16 +29,21 @@ pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Res
 }
 
 /// `POST /organiser/settings/branding`
-pub(crate) async fn save(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
+pub(crate) async fn save(caller: Caller, mut visit: Visit, request: Request) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (form, file) = Form::with_file(request, &app).await?;
     let file = Some(file).filter(|file| !file.is_empty());
-    match with_retry(|| store(&app, caller, &form, file.clone())).await? {
-        None => visit.redirect(&format!("{PATH}?done=branding"), None, None),
-        Some((field, why)) => {
-            render_page(caller, visit, Some((&form, FieldErrors::from([(field.to_owned(), why)]))), None).await
-        }
-    }
+    let typed = form.clone().normalised("colour", |text| parse_colour(text).map(colour_text));
+    let errors =
+        match with_retry(|| retry_on_conflict(|attempt| store(&app, caller, &typed, file.clone(), attempt))).await {
+            Ok(None) => return visit.redirect(&format!("{PATH}?done=branding"), None, None),
+            Ok(Some((field, why))) => FieldErrors::from([(field.to_owned(), why)]),
+            Err(problem) => {
+                visit.note_conflict(problem)?;
+                FieldErrors::new()
+            }
+        };
+    render_page(caller, visit, Some(RejectedForm { form: &typed, errors }), None).await
 }
 
 /// Saves the form. If a field is invalid, nothing changes, and the field and the reason are returned.
@@ -44,7 +52,10 @@ async fn store(
     caller: Caller,
     form: &Form,
     file: Option<Bytes>,
+    attempt: u32,
 ) -> Result<Option<(&'static str, &'static str)>, ServiceError> {
+    let organisation = app.notifications.get_notification_settings(caller).await?;
+    let form = form.merged_with(&fields(&organisation))?;
     if parse_colour(form.text("colour")).is_none() {
         return Ok(Some(("colour", "colour")));
     }
@@ -53,22 +64,32 @@ async fn store(
     {
         return image_error_reason(error).map(|why| Some(("logo", why)));
     }
-    app.notifications.update_brand_colour(caller, &form.key, form.text("colour")).await?;
+    if form.is_edited("colour") {
+        let version = organisation.colour_version();
+        let key = form.key.step(&format!("{version}/{attempt}"));
+        app.notifications.replace_brand_colour(caller, &key, Some(version), form.text("colour")).await?;
+    }
     Ok(None)
+}
+
+fn fields(organisation: &OrganisationSettings) -> [Field; 1] {
+    [Field::text("colour", &colour_text(organisation.colour))]
 }
 
 async fn render_page(
     caller: Caller,
-    visit: Visit,
-    refused: Option<(&Form, FieldErrors)>,
+    mut visit: Visit,
+    refused: Option<RejectedForm<'_>>,
     written: Option<&str>,
 ) -> Result<Response, Problem> {
     let organisation = with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?;
-    let (form, wrong) = refused.unzip();
-    let colour = colour_text(form.and_then(|form| parse_colour(form.text("colour"))).unwrap_or(organisation.colour));
-    let logo = logo_name(&organisation.profile).map(|name| name.path(organisation.id, "small")).unwrap_or_default();
-    let page = BrandingPage {
-        forms: form_state([("colour", colour.as_str()), ("logo", logo.as_str())], wrong.unwrap_or_default(), written),
-    };
-    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), page).await
+    let is_refused = refused.is_some();
+    let mut forms = form_state(&mut visit, &fields(&organisation), refused, written);
+    // A colour input cannot show an invalid value.
+    if forms.values.get("colour").and_then(|text| parse_colour(text)).is_none() {
+        forms.values.insert("colour".to_owned(), colour_text(organisation.colour));
+    }
+    let logo = logo_name(&organisation.profile).map(|name| name.path(organisation.id, "small"));
+    forms.values.insert("logo".to_owned(), logo.unwrap_or_default());
+    render_notifications_page(visit, &organisation, PATH.to_owned(), is_refused, BrandingPage { forms }).await
 }

@@ -41,8 +41,8 @@ fn unvalidated_template(form: &Form) -> EmailTemplate {
     }
 }
 
-/// Builds a page's form state from these values and errors.
-fn form_state<const N: usize>(values: [(&str, &str); N], wrong: FieldErrors, written: Option<&str>) -> Forms {
+/// Builds the state of a form that changes no saved record.
+fn form_with_values<const N: usize>(values: [(&str, &str); N], wrong: FieldErrors, written: Option<&str>) -> Forms {
     Forms {
         values: values.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
         wrong,

@@ -2,22 +2,26 @@
 //!
 //! A form that creates a secret responds with the page instead of a redirect, so that no URL can show the secret again.
 
-use super::{form_state, render_notifications_page};
+use super::{form_with_values, render_notifications_page};
+use crate::common::error::ServiceError;
+use crate::common::optimistic::retry_on_conflict;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
-use crate::services::{EndpointChange, WebhookLogEntry};
+use crate::services::{AppState, EndpointChange, WebhookLogEntry};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::response::Response;
+use vestibule_api::Code;
 use vestibule_api::event_types::published_event_types;
 use vestibule_engine::DeadLetterAction;
-use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, endpoint_name};
+use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, WebhookFlow, endpoint_name};
 use vestibule_web::views::{DeliveryAttemptRow, EndpointListPage, EndpointPage, EndpointRow, EventTypeOption};
 
 const PATH: &str = "/organiser/webhooks";
@@ -51,6 +55,28 @@ fn event_type_options(ticked: &[String]) -> Vec<EventTypeOption> {
         })
     };
     offered.iter().map(|&name| EventTypeOption { name: name.to_owned(), is_selected: is_ticked(name) }).collect()
+}
+
+fn fields(endpoint: &Endpoint) -> [Field; 2] {
+    let ticked = event_type_options(&endpoint.events).into_iter().filter(|it| it.is_selected);
+    let events = ticked.map(|it| ("events".to_owned(), it.name)).collect();
+    [
+        Field::text("url", &endpoint.url),
+        Field::list("events", &["events"], events, endpoint.events.join(", ")).labelled("webhook-events"),
+    ]
+}
+
+/// Saves the edited fields.
+async fn store(app: &AppState, caller: Caller, name: &str, form: &Form) -> Result<(), ServiceError> {
+    let endpoint = app.notifications.get_webhook_endpoint(caller, name).await?;
+    let form = form.merged_with(&fields(&endpoint))?;
+    let change = EndpointChange {
+        url: FormReader::new(&form).edited_text("url"),
+        events: form.is_edited("events").then(|| form.all("events")),
+        is_on: None,
+        expected_version: Some(endpoint.version),
+    };
+    app.notifications.update_webhook_endpoint(caller, name, change).await.map(drop)
 }
 
 /// Converts a problem into a field error, or returns the problem if it concerns no form field.
@@ -105,37 +131,36 @@ pub(crate) async fn show_one(
 pub(crate) async fn handle_action(
     Path(name): Path<String>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let name = name.as_str();
     let key = &form.key;
-    let change = async |change: EndpointChange| {
-        with_retry(|| app.notifications.update_webhook_endpoint(caller, name, change.clone())).await
-    };
     let written = match form.text("do") {
-        "save" => match change(EndpointChange {
-            url: Some(form.text("url").to_owned()),
-            events: Some(form.all("events")),
-            is_on: None,
-        })
-        .await
-        {
-            Ok(_) => "saved",
+        "save" => match with_retry(|| retry_on_conflict(|_| store(&app, caller, name, &form))).await {
+            Ok(()) => "saved",
             Err(problem) => {
-                let refused = Some((&form, to_field_errors(&form, problem)?));
+                let errors = if problem.code() == Code::VersionMismatch {
+                    visit.note_conflict(problem)?;
+                    FieldErrors::new()
+                } else {
+                    to_field_errors(&form, problem)?
+                };
+                let refused = Some((&form, errors));
                 let endpoint = app.notifications.get_webhook_endpoint(caller, name).await?;
                 return render_endpoint(&endpoint, caller, visit, Extras { refused, ..Extras::default() }).await;
             }
         },
         what @ ("on" | "off") => {
-            change(EndpointChange { is_on: Some(what == "on"), ..EndpointChange::default() }).await.map(|_| "saved")?
+            let change = EndpointChange { is_on: Some(what == "on"), ..EndpointChange::default() };
+            with_retry(|| app.notifications.update_webhook_endpoint(caller, name, change.clone()))
+                .await
+                .map(|_| "saved")?
         }
-        "per-order" | "per-showtime" => {
-            let mut flow = with_retry(|| app.notifications.get_webhook_flow(caller, name)).await?;
-            flow.is_ordered_per_order = form.text("do") == "per-order";
-            with_retry(|| app.notifications.set_webhook_flow(caller, name, flow)).await.map(|()| "saved")?
+        what @ ("per-order" | "per-showtime") => {
+            let change = |flow: &mut WebhookFlow| flow.is_ordered_per_order = what == "per-order";
+            with_retry(|| app.notifications.update_webhook_flow(caller, name, change)).await.map(|()| "saved")?
         }
         "retry" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Retry))
             .await
@@ -170,7 +195,11 @@ async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result
     let (form, wrong) = extras.refused.unzip();
     let view = EndpointListPage {
         endpoints: organisation.endpoints.iter().map(row).collect(),
-        forms: form_state([("url", form.map_or("", |form| form.text("url")))], wrong.unwrap_or_default(), extras.done),
+        forms: form_with_values(
+            [("url", form.map_or("", |form| form.text("url")))],
+            wrong.unwrap_or_default(),
+            extras.done,
+        ),
         types: event_type_options(
             &form.map_or_else(|| vec![WILDCARD_PATTERNS[0].to_owned()], |form| form.all("events")),
         ),
@@ -182,11 +211,15 @@ async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result
 async fn render_endpoint(
     endpoint: &Endpoint,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     extras: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (form, wrong) = extras.refused.unzip();
+    let fields = fields(endpoint);
+    visit.mark_seen(&fields);
+    let merged = form.map(|form| visit.merge(form, &fields));
+    let form = merged.as_ref();
     let organisation = with_retry(|| app.notifications.get_notification_settings(caller)).await?;
     let (log, lanes) = with_retry(|| app.notifications.list_webhook_deliveries(endpoint)).await?;
     let tried = |WebhookLogEntry { name, event, kind, attempt: tried }| {
@@ -198,7 +231,7 @@ async fn render_endpoint(
     let ordering = if organisation.webhook_flow(endpoint.id).is_ordered_per_order { "order" } else { "showtime" };
     let view = EndpointPage {
         endpoint: row(endpoint),
-        forms: form_state(
+        forms: form_with_values(
             [("url", form.map_or(&endpoint.url, |form| form.text("url"))), ("ordering", ordering)],
             wrong.unwrap_or_default(),
             extras.done,
