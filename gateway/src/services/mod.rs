@@ -61,9 +61,10 @@ pub(crate) use bank_transfers::statement_matching::{
 };
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
 pub(crate) use catalogue::events::EventChange;
+pub(crate) use catalogue::listed_prices::ListedPrices;
 pub(crate) use catalogue::profiles::{
     ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, BEHIND_STAGE_FIELD, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind,
-    SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange,
+    ProfilePatch, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange,
 };
 pub(crate) use catalogue::venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};
 pub(crate) use check_in::arrivals::OfflineConflict;
@@ -102,7 +103,7 @@ pub(crate) use organisations::administration::OrganisationRow;
 pub(crate) use organisations::api_keys::ApiKeyParams;
 pub(crate) use organisations::team::{Membership, VerifiedInvitation};
 pub(crate) use passes::access::PassAccess;
-pub(crate) use passes::returns::{ReturnQuote, ReturnTermsChange, parse_pass_ids};
+pub(crate) use passes::returns::{ReturnQuote, parse_pass_ids};
 pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
 pub(crate) use payments::provider_comparison::compare_with_providers;
@@ -116,14 +117,17 @@ pub(crate) use queue::draw::DrawInclusionProof;
 pub(crate) use queue::entry_gate::{GateProofs, invitation_code_id};
 pub(crate) use queue::queue_contacts::ContactMethods;
 pub(crate) use queue::waitlist::{EntryWithShowtime, WaitlistRequest};
-pub(crate) use queue::waitlist_settings::{WaitlistOverview, WaitlistTermsChange};
+pub(crate) use queue::waitlist_settings::WaitlistOverview;
 pub(crate) use readiness::warning::{Risk, Warning};
 pub(crate) use receipts::journal::{ReceiptJournal, rate_text, tax_columns};
 pub(crate) use receipts::tax_settings::TaxSettings;
 pub(crate) use rooms::room::Room;
 pub(crate) use sales::ballots::BALLOT_TURN_DEFAULT;
 pub(crate) use sales::dedicated_group::{DedicatedGroupStatus, DedicatedPlacement};
-pub(crate) use sales::draft_outline::{Outline, PublishBlocker, WeeklyRule, recommended_sale};
+pub(crate) use sales::defaults::{
+    SUGGESTED_PREQUEUE_LEAD, default_hold_total, default_sale, has_time_for_transfers, suggested_sale,
+};
+pub(crate) use sales::draft_outline::{Outline, PublishBlocker, WeeklyRule};
 pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};
 pub(crate) use sales::expected_demand::ExpectedDemand;
 pub(crate) use sales::overlap::OverlapResolution;
@@ -133,7 +137,7 @@ pub(crate) use sales::provisioning::NewShowtime;
 pub(crate) use sales::queue_control::QueueControl;
 pub(crate) use sales::relocation::{RelocationBlocker, is_unused};
 pub(crate) use sales::reschedule::{RescheduleRequest, resets_check_ins_by_default};
-pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
+pub(crate) use sales::sale_settings::SaleChange;
 pub(crate) use sales::timetable::{Misfit, Slot};
 pub(crate) use sales::timetable_preview::{Edit, InheritedTerms, Preview};
 pub(crate) use sales::tour_publication::TourChoice;

@@ -6,7 +6,7 @@ use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
     AreaPlaces, BlockedSeatsPage, Cluster, ClusterMove, Console, DedicatedGroupView, DrawPage, GuestList, Lots,
     MovedDraw, OrganiserOrder, Outstanding, Planner, QueuePage, RevenueRow, RevenueTables, SaleState, SaleTerms,
-    SalesReport, SavedField, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
+    SalesReport, SavedField, SavedValue, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
 };
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -41,19 +41,22 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "draw-drawn", "lots").view::<DrawPage>().lots = true;
 }
 
+fn saved_field(label: &str, value: &str) -> SavedField {
+    SavedField { label: label.to_owned(), item: None, value: SavedValue::Text(value.to_owned()) }
+}
+
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
-    let saved = |field: &str, value: &str| SavedField { field: field.to_owned(), group: None, value: value.to_owned() };
-    let changed = add_variant(samples, "organiser-live-early", "theirs").view::<Console>();
-    changed.conflicts = Some(vec![saved("rate", "80"), saved("text", "Doors at seven")]);
-    changed.admission_input = Some(["30".to_owned(), "60".to_owned()]);
-    changed.seen = "rate:0123abcd".to_owned();
+    let changed = add_variant(samples, "organiser-live-early", "theirs");
+    changed.frame.conflicts = Some(vec![saved_field("plan-rate", "80"), saved_field("org-message", "Doors at seven")]);
+    changed.frame.seen.insert("rate".to_owned(), "0123abcd".to_owned());
+    changed.view::<Console>().admission_input = Some(["30".to_owned(), "60".to_owned()]);
     let replaced = copy_sample(samples, "organiser-live-early", "organiser-live-replaced");
     replaced.page = Box::new(basic_console(sale_stats(SaleState::Closed, 12)));
     replaced.view::<Console>().successor = Some("showtime_14".to_owned());
-    add_variant(samples, "organiser-terms", "theirs").view::<SaleTerms>().conflicts =
-        Some(vec![saved("opens", "2027-01-12 10:00"), saved("choose", "15")]);
+    add_variant(samples, "organiser-terms", "theirs").frame.conflicts =
+        Some(vec![saved_field("plan-opens", "2027-01-12 10:00"), saved_field("terms-choose", "15")]);
     add_variant(samples, "organiser-terms-open", "addresses").view::<SaleTerms>().has_email_limit = true;
-    for placement in ["moves", "live", "not-selling", "other-plan", "none-left"] {
+    for placement in ["moves", "live", "not-selling", "other-plan", "former-sales", "none-left"] {
         add_variant(samples, "organiser-terms", &format!("rush-{placement}")).view::<SaleTerms>().dedicated_group =
             Some(DedicatedGroupView { until: None, others: 3, placement });
     }
@@ -73,15 +76,13 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         change: "node 2 takes the lead of g3 from node 1".to_owned(),
         reason: "node 1 is drained".to_owned(),
     }];
-    add_variant(samples, "office-order", "theirs").view::<OrganiserOrder>().conflicts =
-        Some(vec![saved("name", "Ann"), saved("email", "ann@example.org")]);
+    add_variant(samples, "office-order", "theirs").frame.conflicts =
+        Some(vec![saved_field("pass-name", "Ann"), saved_field("office-email", "ann@example.org")]);
     add_variant(samples, "office-guests", "earlier").view::<GuestList>().replaced_showtimes =
         vec!["showtime_12".to_owned()];
 
     let replaced = add_variant(samples, "office-seats", "replaced").view::<BlockedSeatsPage>();
     replaced.blocks.iter_mut().for_each(|block| block.sold_in = Some("showtime_12".to_owned()));
-    replaced.conflicts =
-        Some(vec![SavedField { group: Some("cameras".to_owned()), ..saved("kept", "Stalls A 1–7") }]);
     let words = "Stalls A 1–7\nStalls B 1–7".to_owned();
     let reason = "first night".to_owned();
     add_variant(samples, "office-seats-none", "undo").view::<BlockedSeatsPage>().undo =
@@ -98,9 +99,10 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     areas.is_area_resized = true;
     areas.rejected_area = Some(["Terrace", "900", "200"].map(str::to_owned));
     let mut conflict = areas.clone();
-    conflict.has_area_conflict = true;
     conflict.is_area_resized = false;
-    *add_variant(samples, "office-seats", "area-theirs").view() = conflict;
+    let changed = add_variant(samples, "office-seats", "area-theirs");
+    *changed.view() = conflict;
+    changed.frame.conflicts = Some(vec![SavedField { item: Some("Terrace".to_owned()), ..saved_field("pass-name", "3000") }]);
 
     let line = |by, quantity, gross, back| RevenueRow {
         by,
@@ -134,13 +136,11 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "plan-review", "late").review_step().opens_late = true;
     let taken = add_variant(samples, "plan-review-fifo", "taken").review_step();
     taken.overlaps = [Some(sale_stats(SaleState::Selling, 12)), None]
-        .map(|figures| ShowtimeListRow { show: show(), figures, totals: None })
+        .map(|figures| ShowtimeListRow { show: show(), figures, totals: None, readiness: None })
         .into();
     taken.overlap_answers.insert("showtime_13".to_owned(), "replace".to_owned());
-    taken.inherits_blocks = Some(true);
     taken.has_draw = true;
     let apart = add_variant(samples, "plan-review-fifo", "other-plan").review_step();
-    apart.overlaps = vec![ShowtimeListRow { show: show(), figures: None, totals: None }];
+    apart.overlaps = vec![ShowtimeListRow { show: show(), figures: None, totals: None, readiness: None }];
     apart.other_plans = vec![show().showtime];
-    apart.inherits_blocks = Some(false);
 }

@@ -161,17 +161,18 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
 
 fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     let other = || text.to_owned();
+    for saved in sample.frame.conflicts.iter_mut().flatten() {
+        saved.item.iter_mut().for_each(|item| *item = other());
+        if let SavedValue::Text(value) = &mut saved.value {
+            *value = other();
+        }
+    }
     if let Some(evenings) = sample.get_mut::<ShowtimeListPage>() {
         evenings.rows.iter_mut().for_each(|row| row.show.title = other());
         evenings.drafts.iter_mut().flatten().filter(|it| !it.title.is_empty()).for_each(|it| it.title = other());
     }
     if let Some(planner) = sample.get_mut::<Planner>() {
         plan_with_texts(&mut planner.now, text);
-        for field in planner.conflicts.iter_mut().flatten().filter(|it| it.field != "method" && it.field != "no-single")
-        {
-            field.value = other();
-            field.group.iter_mut().for_each(|group| *group = other());
-        }
     }
     if let Some(console) = sample.get_mut::<Console>() {
         console.show.title = other();
@@ -180,7 +181,6 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
             *text = other();
         }
         console.areas.iter_mut().for_each(|area| area.name = other());
-        console.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
     }
     if let Some(cluster) = sample.get_mut::<Cluster>() {
         for node in &mut cluster.nodes {
@@ -221,7 +221,6 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
         }
         passes_with_texts(&mut order.passes, text);
         order.finances.iter_mut().flat_map(|books| &mut books.rows).for_each(|row| row.reference = other());
-        order.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
     }
     if let Some(question) = sample.get_mut::<RefundQuestion>() {
         question.fields.iter_mut().for_each(|field| *field = SubmittedField { name: other(), value: other() });
@@ -266,7 +265,6 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
             block.channel.iter_mut().chain(&mut block.places).for_each(|text| *text = other());
         }
         kept.areas.iter_mut().for_each(|area| area.name = other());
-        kept.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
         for block in kept.undo.iter_mut().chain(&mut kept.overlaps) {
             block.words = other();
             block.reason = other();
@@ -287,11 +285,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     }
     if let Some(terms) = sample.get_mut::<SaleTerms>() {
         terms.show.title = other();
-        terms.opens = other();
-        terms.closes = other();
-        terms.seats = other();
-        terms.minutes = other();
-        terms.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
+        terms.typed.values_mut().for_each(|text| *text = other());
     }
     if let Some(api) = sample.get_mut::<ApiPage>() {
         api.version = other();

@@ -8,6 +8,8 @@ use std::collections::BTreeMap;
 pub struct Forms {
     /// The displayed values, by field name.
     pub values: BTreeMap<String, String>,
+    /// The stored values, for a page that shows them apart from its form.
+    pub saved: BTreeMap<String, String>,
     /// Validation errors by field, as suffixes of the Fluent key `amend-wrong-`.
     pub wrong: BTreeMap<String, &'static str>,
     /// The form that was just saved.

@@ -15,7 +15,7 @@
 //! - `rooms` and `room_form` manage waiting rooms for outside sites, whose queues also use `console`.
 //! - Settings: `settings` (the organisation), `tax`, `venues` and `notifications` (emails and webhooks). `profile_form`
 //!   parses the profile forms.
-//! - `edit_conflicts` and `form_state` handle concurrent edits.
+//! - `form_state` has the values and errors that a form shows.
 
 pub(super) mod about;
 pub(super) mod arrivals;
@@ -28,7 +28,7 @@ pub(super) mod demand;
 pub(super) mod entry_days;
 mod fields;
 pub(super) mod finance;
-mod form_state;
+pub(super) mod form_state;
 mod jobs;
 pub(super) mod notifications;
 pub(super) mod order;
@@ -52,7 +52,9 @@ mod return_terms;
 mod room_form;
 pub(super) mod rooms;
 pub(super) mod rounds;
-mod run_page;
+mod row_list;
+pub(super) mod run_page;
+mod sale_form;
 mod sales_chart;
 pub(super) mod scanner;
 mod seat_plan;

@@ -25,7 +25,7 @@ pub(super) fn form_values(
 }
 
 /// Where a saved form leads: back to its page or, if it should apply to other dates, to the preview of these settings.
-pub(super) fn next_path(id: ShowtimeId, form: &Form, back: &str, settings: &[String]) -> String {
+pub(in crate::pages) fn next_path(id: ShowtimeId, form: &Form, back: &str, settings: &[String]) -> String {
     if form.text("all").is_empty() {
         return format!("/organiser/showtimes/{id}/{back}");
     }

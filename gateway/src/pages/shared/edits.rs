@@ -9,11 +9,13 @@
 
 use super::form::Form;
 use super::visit::Visit;
+use crate::common::error::ServiceError;
 use crate::common::idempotency::digest;
 use crate::http::problem::Problem;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
+use vestibule_engine::Refusal;
 use vestibule_web::views::{SavedField, SavedValue};
 
 /// A part of a form that changes as a whole, with its saved value exactly as the page would submit it.
@@ -135,6 +137,15 @@ fn merge(form: &Form, fields: &[Field]) -> (Form, Vec<SavedField>) {
         }
     }
     (merged, conflicts)
+}
+
+impl Form {
+    /// Like [`Visit::merge`], for a handler that saves with the version of the whole record, and merges again after a
+    /// mismatch. A conflict is an error, for [`Visit::note_conflict`].
+    pub(crate) fn merged_with(&self, fields: &[Field]) -> Result<Self, ServiceError> {
+        let (merged, conflicts) = merge(self, fields);
+        if conflicts.is_empty() { Ok(merged) } else { Err(Refusal::EditConflict.into()) }
+    }
 }
 
 impl Visit {

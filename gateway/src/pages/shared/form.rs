@@ -126,6 +126,17 @@ impl Form {
         self.fields.extend(values.into_iter().map(|value| (name.to_owned(), value)));
     }
 
+    /// Gives a field the spelling in which it would be saved, so that a form that is sent twice does not conflict with
+    /// itself. Text for which `normalise` returns `None` stays as it is.
+    pub(crate) fn normalised(mut self, name: &str, normalise: impl FnOnce(&str) -> Option<String>) -> Self {
+        if let Some((_, value)) = self.fields.iter_mut().find(|(other, _)| other == name)
+            && let Some(normalised) = normalise(value.trim())
+        {
+            *value = normalised;
+        }
+        self
+    }
+
     /// Gives the inputs of an unedited field their saved values.
     pub(super) fn restore(&mut self, is_input: impl Fn(&str) -> bool, field: &str, saved: &[(String, String)]) {
         self.fields.retain(|(name, _)| !is_input(name));

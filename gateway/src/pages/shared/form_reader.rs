@@ -3,10 +3,8 @@
 //! The `edited_…` methods are for a form that [`Visit::merge`](super::visit::Visit::merge) has compared with the saved values.
 
 use super::form::Form;
-use super::local_time::VenueTimeZone;
 use crate::http::problem::Problem;
 use std::collections::BTreeMap;
-use vestibule_engine::Timestamp;
 
 /// Errors by field name. Each names a message by its suffix after `form-error-`.
 pub(crate) type FieldErrors = BTreeMap<String, &'static str>;
@@ -69,14 +67,6 @@ impl<'a> FormReader<'a> {
             self.reject(name, "needed");
         }
         text
-    }
-
-    pub(crate) fn optional_time(&mut self, name: &str, zone: &VenueTimeZone) -> Option<Timestamp> {
-        self.optional(name, "time", |text| zone.parse_earlier(text))
-    }
-
-    pub(crate) fn required_time(&mut self, name: &str, zone: &VenueTimeZone) -> Option<Timestamp> {
-        self.required(name, "time", |text| zone.parse_earlier(text))
     }
 
     /// A field's text, if it was edited. A missing field is unchanged.

@@ -6,7 +6,7 @@ use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::step;
 use vestibule_engine::{
-    ChangeSettings, ChangeTour, GetPromoCodes, GetShowtimeSettings, Patch, PromoSettings, PromoValue, RequestId,
+    ChangeSettings, ChangeTour, GetPromoCodes, GetShowtimeSettings, Patch, PromoSettings, PromoValue, Refusal, RequestId,
     SettingValue, SettingsChange, SettingsView, ShardCommand, ShowtimeChange, ShowtimeId,
 };
 
@@ -75,6 +75,12 @@ impl Context {
                 let before = self.read_promo_settings(id, &view, &code).await?;
                 let before = before.ok_or_else(|| out_of_bounds("code", "the showtime has no such promo code"))?;
                 vec![promo_change(&code, &before, &patch)?]
+            }
+            SettingsChange::CreatePromoCode(code, new) => {
+                if self.read_promo_settings(id, &view, &code).await?.is_some_and(|stored| stored != new) {
+                    return Err(Refusal::AlreadyExists.into());
+                }
+                vec![promo_change(&code, &new, &Patch::new([]))?]
             }
             SettingsChange::EndPromoCode(code) => {
                 let now = self.clock.now();

@@ -106,13 +106,8 @@ async fn write(
     note_change(showtime, read, &after);
 
     let sets_opening = patch.values.iter().any(|it| matches!(it, SettingValue::OpensAt(_)));
-    let sets_phases = patch.values.iter().any(|it| matches!(it, SettingValue::Phases(_)));
     let sets_pass_terms = patch.values.iter().any(is_pass_term);
-    if sets_opening && !sets_phases && !before.phases.is_empty() {
-        let opening = Move::Opening { prequeue_at: after.prequeue_at, opens_at: after.opens_at };
-        patch.values.push(SettingValue::Phases(timetable_of(showtime, before).await?.moved(opening).phases));
-        patch.expected.extend([SettingValue::Phases(before.phases.clone()), SettingValue::OpensAt(before.opens_at)]);
-    }
+    adjust_phases(showtime, before, &after, &mut patch).await?;
     if sets_pass_terms {
         store_start(ctx, id).await?;
     }
@@ -131,6 +126,35 @@ async fn write(
         relax_replaced_sales(ctx, id, stored.pass_terms()).await?;
     }
     Ok(written.map(|()| view))
+}
+
+/// Upcoming phases follow the opening, and keep the bot challenge that the sale has, unless the patch sets them itself.
+async fn adjust_phases(
+    showtime: &Showtime,
+    before: &ShowtimeSettings,
+    after: &ShowtimeSettings,
+    patch: &mut Patch<SettingValue>,
+) -> Result<(), ServiceError> {
+    let sets_opening = patch.values.iter().any(|it| matches!(it, SettingValue::OpensAt(_)));
+    let sets_challenge = patch.values.iter().any(|it| matches!(it, SettingValue::NeedsWork(_)));
+    let sets_phases = patch.values.iter().any(|it| matches!(it, SettingValue::Phases(_)));
+    if sets_phases || before.phases.is_empty() || !(sets_opening || sets_challenge) {
+        return Ok(());
+    }
+    let mut phases = before.phases.clone();
+    if sets_opening {
+        let opening = Move::Opening { prequeue_at: after.prequeue_at, opens_at: after.opens_at };
+        phases = timetable_of(showtime, before).await?.moved(opening).phases;
+        patch.expected.push(SettingValue::OpensAt(before.opens_at));
+    }
+    for gate in phases.iter_mut().filter_map(|it| it.gate.as_mut()) {
+        if gate.needs_work == before.needs_work {
+            gate.needs_work = after.needs_work;
+        }
+    }
+    patch.values.push(SettingValue::Phases(phases));
+    patch.expected.push(SettingValue::Phases(before.phases.clone()));
+    Ok(())
 }
 
 const fn is_pass_term(value: &SettingValue) -> bool {

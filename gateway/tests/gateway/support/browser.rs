@@ -55,6 +55,20 @@ impl<'a> Browser<'a> {
         self.submit(action, &Vec::from_iter(ticked.iter().map(|(name, value)| (&**name, &**value)))).await
     }
 
+    /// Submits every control of a form as the page shows it, except for what is typed. Typing nothing unticks a box.
+    pub async fn submit_as_shown(&mut self, action: &str, typed: &[(&str, &str)]) -> &Page {
+        let shown = self.page.controls(action);
+        let shown = shown.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+        let kept = shown.filter(|(name, _)| typed.iter().all(|(other, _)| other != name));
+        let is_box = |name: &str| {
+            tags(self.page.form_html(action), "input")
+                .any(|input| attribute(input, "name") == Some(name) && attribute(input, "type") == Some("checkbox"))
+        };
+        let typed = typed.iter().copied().filter(|(name, value)| !value.is_empty() || !is_box(name));
+        let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(kept).extend_pairs(typed).finish();
+        self.send("POST", action, body).await
+    }
+
     pub async fn submit(&mut self, action: &str, typed: &[(&str, &str)]) -> &Page {
         let body = self.fill(action, typed);
         self.send("POST", action, body).await
@@ -170,16 +184,54 @@ impl Page {
     /// The hidden fields of the form that goes to `action`.
     #[track_caller]
     pub fn form(&self, action: &str) -> Vec<(String, String)> {
-        let forms = self.html.split("<form").skip(1).map(|rest| rest.split("</form").next().unwrap_or(rest));
-        let form = forms
-            .filter_map(|form| form.split_once('>'))
-            .find(|(tag, _)| attribute(tag, "action").is_some_and(|to| unescaped(to) == action));
-        let (_, inside) = form.unwrap_or_else(|| panic!("no form goes to {action}: {}", self.html));
-        let inputs = inside.split("<input").skip(1).filter_map(|input| input.split('>').next());
-        let hidden = inputs.filter(|input| attribute(input, "type") == Some("hidden"));
+        let hidden = tags(self.form_html(action), "input").filter(|input| attribute(input, "type") == Some("hidden"));
         let field = |input| Some((unescaped(attribute(input, "name")?), unescaped(attribute(input, "value")?)));
         hidden.filter_map(field).collect()
     }
+
+    /// What a browser would submit for the form that goes to `action`, if nothing is typed.
+    #[track_caller]
+    pub fn controls(&self, action: &str) -> Vec<(String, String)> {
+        let form = self.form_html(action);
+        let mut controls = Vec::new();
+        for input in tags(form, "input") {
+            let is_choice = matches!(attribute(input, "type"), Some("checkbox" | "radio"));
+            if !is_choice || has_flag(input, "checked") {
+                controls.push((input, attribute(input, "value").unwrap_or(if is_choice { "on" } else { "" })));
+            }
+        }
+        controls.extend(elements(form, "textarea"));
+        for (select, options) in elements(form, "select") {
+            let options = elements(options, "option");
+            let chosen = options.iter().find(|(option, _)| has_flag(option, "selected")).or(options.first());
+            controls.push((select, chosen.map_or("", |&(option, text)| attribute(option, "value").unwrap_or(text))));
+        }
+        let enabled = controls.into_iter().filter(|(tag, _)| !has_flag(tag, "disabled"));
+        enabled.filter_map(|(tag, value)| Some((unescaped(attribute(tag, "name")?), unescaped(value)))).collect()
+    }
+
+    #[track_caller]
+    fn form_html(&self, action: &str) -> &str {
+        let mut forms = elements(&self.html, "form").into_iter();
+        let form = forms.find(|(tag, _)| attribute(tag, "action").is_some_and(|to| unescaped(to) == action));
+        form.unwrap_or_else(|| panic!("no form goes to {action}: {}", self.html)).1
+    }
+}
+
+/// The attributes and the content of each element with this name.
+fn elements<'a>(html: &'a str, name: &str) -> Vec<(&'a str, &'a str)> {
+    let end = format!("</{name}");
+    html.split(&format!("<{name}")).skip(1).filter_map(|rest| rest.split(&end).next()?.split_once('>')).collect()
+}
+
+/// The attributes of each element with this name.
+fn tags<'a>(html: &'a str, name: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+    elements(html, name).into_iter().map(|(tag, _)| tag)
+}
+
+fn has_flag(tag: &str, name: &str) -> bool {
+    // Every second piece is the value of an attribute.
+    tag.split('"').step_by(2).any(|names| names.split_whitespace().any(|it| it == name))
 }
 
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
