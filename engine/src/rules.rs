@@ -212,6 +212,8 @@ pub struct Rules {
     pub keeps_past_phases: bool,
     /// A replacement stays in its predecessor's group, or is refused. Without this rule, it can lose codes and counts.
     pub pins_replacements: bool,
+    /// A running promo code that gets an end in the past is remembered as ended, so that a copy of the sale does not revive it.
+    pub keeps_ended_promo_codes: bool,
 }
 
 impl Rules {
@@ -305,6 +307,7 @@ impl Rules {
             applies_tiers: is_seventh,
             keeps_past_phases: is_seventh,
             pins_replacements: is_seventh,
+            keeps_ended_promo_codes: is_seventh,
         }
     }
 

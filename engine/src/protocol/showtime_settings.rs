@@ -174,7 +174,7 @@ pub struct SettingsView {
     pub has_promo_codes: bool,
     /// The limits of the promo codes that have any.
     pub promo_limits: BTreeMap<String, PromoLimits>,
-    /// The promo codes that staff have ended, at level 7 or later.
+    /// The promo codes that staff have ended or given an end in the past, at level 7 or later.
     pub ended_promo_codes: BTreeSet<String>,
 }
 

@@ -127,7 +127,7 @@ impl Model {
     }
 
     /// The profile after all its changes.
-    pub(super) fn profile(&self, of: ProfileOf) -> Profile {
+    pub(in crate::directory) fn profile(&self, of: ProfileOf) -> Profile {
         let is_deleted = matches!(of, ProfileOf::Event(id) if !self.events.contains_key(&id));
         let changes = self.profile_changes.iter().filter(|change| change.of == of && !is_deleted);
         let mut profile = Profile::new();

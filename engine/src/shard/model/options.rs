@@ -126,12 +126,12 @@ impl Model {
         self.pricing_options(id).types.into_iter().enumerate().map(settings).collect()
     }
 
-    /// The used quota of each type that has used any.
+    /// The used quota of each type that has used any, or that has inherited one.
     pub(super) fn used_quotas(&self, id: ShowtimeId) -> BTreeMap<TicketTypeId, u32> {
         let options = &self.shows[&id].options;
-        let types =
-            options.limits.iter().map(|it| it.0).chain(options.inherited_quotas.iter().map(|it| it.ticket_type));
-        types.map(|it| (it, self.quota_used(id, it, &mut BTreeSet::new()))).filter(|it| it.1 > 0).collect()
+        let used = |it| (it, self.quota_used(id, it, &mut BTreeSet::new()));
+        let own = options.limits.iter().map(|it| used(it.0)).filter(|it| it.1 > 0);
+        own.chain(options.inherited_quotas.iter().map(|it| used(it.ticket_type))).collect()
     }
 
     fn count_tickets(&self, order: &OrderView, ticket_type: TicketTypeId) -> u32 {

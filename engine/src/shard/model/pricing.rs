@@ -175,6 +175,13 @@ impl Model {
         {
             return Err(Refusal::AtCapacity { what: "promo codes".into() });
         }
+        if let (Some(before), Some(until), 7..) = (self.pricing.codes.get(&key), promo.until, self.level) {
+            let end = before.until.unwrap_or(Timestamp(u64::MAX));
+            let was_ended = self.shows[&id].settings.ended_promo_codes.get(&promo.code) == Some(&end);
+            if until <= self.now && (end > self.now || was_ended) {
+                self.show_mut(id).settings.ended_promo_codes.insert(promo.code.clone(), until);
+            }
+        }
         if self.pricing.codes.insert(key, promo.clone()).as_ref() != Some(promo) {
             self.emit_for(id, Event::PricingChanged);
         }

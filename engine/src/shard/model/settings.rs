@@ -14,7 +14,7 @@ pub(super) struct ModelSettings {
     /// The model stores this and the limits of promo codes, but prices and documents ignore them.
     own_tax: Option<(TaxRate, String)>,
     promo_limits: BTreeMap<String, PromoLimits>,
-    ended_promo_codes: BTreeMap<String, Timestamp>,
+    pub(super) ended_promo_codes: BTreeMap<String, Timestamp>,
     pub(super) former_sales: BTreeSet<ShowtimeId>,
 }
 

@@ -4,8 +4,8 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
     Event, OrderId, OrderView, Outcome, PRICE_MAX, PROMO_CODE_LEN_MAX, PROMO_CODES_MAX, PricingRefusal, PromoCode,
-    PromoCodeView, PromoEffect, PromoLimits, PromoSettings, PutPromoCode, Refusal, ShowtimeId, Timestamp, fingerprint,
-    fold_code, normalise_promo_code,
+    PromoCodeView, PromoEffect, PromoLimits, PromoSettings, PutPromoCode, Refusal, ShowtimeId, fingerprint, fold_code,
+    normalise_promo_code,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -59,6 +59,12 @@ impl Shard {
             _ => {}
         }
 
+        if let Some(until) = promo.until.filter(|until| *until <= self.state.now)
+            && self.state.rules().keeps_ended_promo_codes
+            && known.is_some_and(|it| self.is_running(&it.promo) || self.was_ended_by_staff(id, &it.promo))
+        {
+            self.attributes.get_or_default(id).ended_promo_codes.insert(promo.code.clone(), until);
+        }
         self.pricing.promo_codes.insert(key, PromoCodeView { promo: promo.clone(), uses });
         events.push(id, Event::PricingChanged);
         Ok(Outcome::Done)
@@ -136,24 +142,27 @@ impl Shard {
         events: &mut Events,
     ) -> Result<(), Refusal> {
         self.seated_showtime(id)?;
-        let now = self.state.now;
-        let Some(running) = self.promo_settings(id, code).filter(|it| it.until.is_none_or(|until| until > now)) else {
-            return Ok(());
-        };
+        let known = self.pricing.promo_codes.get(&key_of(id, code)).map(|it| &it.promo);
+        let Some(running) = known.filter(|it| it.code == code && self.is_running(it)) else { return Ok(()) };
 
-        let (promo, _) = PromoSettings { until: Some(now), ..running }.into_stored(code);
-        self.put_promo_code(&PutPromoCode { showtime: id, promo }, events)?;
-        self.attributes.get_or_default(id).ended_promo_codes.insert(code.to_owned(), now);
-        Ok(())
+        let promo = PromoCode { until: Some(self.state.now), ..running.clone() };
+        self.put_promo_code(&PutPromoCode { showtime: id, promo }, events).map(drop)
     }
 
-    /// The codes that still have the end that staff gave them.
+    fn is_running(&self, promo: &PromoCode) -> bool {
+        promo.until.is_none_or(|until| until > self.state.now)
+    }
+
+    /// Whether the code still has the end with which staff stopped it.
+    fn was_ended_by_staff(&self, id: ShowtimeId, promo: &PromoCode) -> bool {
+        let end = self.attributes.get(&id).and_then(|it| it.ended_promo_codes.get(&promo.code));
+        end.is_some_and(|&end| promo.until == Some(end))
+    }
+
     pub(in crate::shard) fn ended_promo_codes(&self, id: ShowtimeId) -> BTreeSet<String> {
-        let ends = self.attributes.get(&id).into_iter().flat_map(|it| &it.ended_promo_codes);
-        let is_ended = |(code, at): &(&String, &Timestamp)| {
-            self.pricing.promo_codes.get(&key_of(id, code)).is_some_and(|it| it.promo.until == Some(**at))
-        };
-        ends.filter(is_ended).map(|(code, _)| code.clone()).collect()
+        let marked = self.attributes.get(&id).into_iter().flat_map(|it| it.ended_promo_codes.keys());
+        let stored = marked.filter_map(|code| self.pricing.promo_codes.get(&key_of(id, code)));
+        stored.filter(|it| self.was_ended_by_staff(id, &it.promo)).map(|it| it.promo.code.clone()).collect()
     }
 
     /// The code that a buyer has typed, if a new order can use it.
