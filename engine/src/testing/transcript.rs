@@ -114,7 +114,8 @@ fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
         Refusal::WaitlistNotOpen => Some(Refusal::Pricing(crate::PricingRefusal::PromoCodeUsedUp)),
         Refusal::Pricing(_) => Some(Refusal::Counter(crate::CounterRefusal::OrderChanged)),
         Refusal::Counter(_) => Some(Refusal::DuplicateRefund),
-        Refusal::DuplicateRefund => None,
+        Refusal::DuplicateRefund => Some(Refusal::EditConflict),
+        Refusal::EditConflict => None,
     }
 }
 

@@ -336,6 +336,13 @@ impl CommandGenerator {
             like(|command| {
                 matches!(command, DirectoryCommand::KeepGroup(_) | DirectoryCommand::ScheduleOverlapping(_))
             });
+        } else if seed % 40 / 2 == 7 {
+            // Replace sales under the newest rules.
+            planned.push(DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+            like(|command| {
+                matches!(command, DirectoryCommand::ScheduleOverlapping(_) | DirectoryCommand::ScheduleInTour(_))
+            });
+            like(|command| matches!(command, DirectoryCommand::ActivateShowtime(_) | DirectoryCommand::PutDraft(_)));
         } else if seed % 80 < 6 {
             // Store many settings.
             like(|command| matches!(command, DirectoryCommand::PutSetting(_)));

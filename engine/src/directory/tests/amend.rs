@@ -65,3 +65,22 @@ fn conditional_changes_require_the_state_that_was_read() {
         0s amend venue1 if=7                             => refused: version mismatch: the current version is 985706599, not 7
     "#]]);
 }
+
+#[test]
+fn profile_text_is_not_overwritten_unseen() {
+    check(expect![[r#"
+        0s found Opera                       => org1
+        0s retell org1 text=a                => done
+        0s retell org1 text=b key=k was=a    => done
+        0s retell org1 text=b key=k was=b    => done (replayed)
+        0s tell org1 text=b key=k            => done (replayed)
+        0s retell org1 text=c was=a          => refused: somebody else has changed this in the meantime
+        0s retell org1 text=c                => refused: somebody else has changed this in the meantime
+        0s retell org1 text=b was=a          => done
+        0s retell org1 text=c was=x*1001     => refused: t0 is out of bounds: 1001 characters are not between 0 and 1000
+        0s retell org1 text=c was=b count=17 => refused: texts of a profile are at their limit
+        0s retell org2 text=a                => refused: there is no such organisation
+        0s retell venue1 text=a              => refused: there is no such venue
+        0s retell event1 text=a              => refused: there is no such event
+    "#]]);
+}

@@ -36,6 +36,7 @@ fn duplicate_showtime_is_refused() {
 #[test]
 fn overlap_or_replacement_must_be_declared() {
     check(expect![[r#"
+        0s raise 6                                                                                     => done
         0s found Opera                                                                                 => org1
         0s groups 2                                                                                    => done
         0s build org1                                                                                  => venue1 map 1
@@ -86,5 +87,87 @@ fn overlapping_showtime_is_validated_as_usual() {
         0s overlap event1 venue1 price=1 map=2                     => refused: version mismatch: the current version is 1, not 2
         0s overlap g1/9 venue1 price=1 at=5s                       => refused: there is no such showtime
         0s repeat 13 overlap event1 venue1 price=1 starts={}00000s => refused: showtimes are at their limit
+    "#]]);
+}
+
+#[test]
+fn replacement_stays_in_its_group_unless_it_is_a_relocation() {
+    check(expect![[r#"
+        0s found Opera                                                                      => org1
+        0s groups 4                                                                         => done
+        0s build org1                                                                       => venue1 map 1
+        0s announce org1 title=Aida                                                         => event1 v1
+        0s schedule event1 venue1 price=1 starts=100000s                                    => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g1/1                                                                    => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s overlap event1 venue1 price=1 starts=100000s replaces=g1/1 hot=yes               => g1/2 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show plan                                                                        => 4 of 4, kept: none
+        0s activate g1/2                                                                    => g1/2 of event1 in venue1 as of 1, secret 1, active v2
+        0s overlap event1 venue1 price=1 starts=100000s replaces=g1/2 hot=yes relocates=yes => g4/3 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g4/3                                                                    => g4/3 of event1 in venue1 as of 1, secret 1, active v2
+        0s overlap event1 venue1 price=1 starts=100000s replaces=g4/3 hot=yes               => g4/4 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show plan                                                                        => 4 of 4, kept: g4/4 until 100000s
+    "#]]);
+}
+
+#[test]
+fn dedicated_replacement_leaves_its_group_below_level_7() {
+    check(expect![[r#"
+        0s raise 6                                                            => done
+        0s found Opera                                                        => org1
+        0s groups 4                                                           => done
+        0s build org1                                                         => venue1 map 1
+        0s announce org1 title=Aida                                           => event1 v1
+        0s schedule event1 venue1 price=1 starts=100000s                      => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g1/1                                                      => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s overlap event1 venue1 price=1 starts=100000s replaces=g1/1 hot=yes => g4/2 of event1 in venue1 as of 1, secret 1, provisioning v1
+    "#]]);
+}
+
+#[test]
+fn one_showtime_cannot_replace_sales_of_two_groups() {
+    check(expect![[r#"
+        0s found Opera                                                                   => org1
+        0s groups 4                                                                      => done
+        0s build org1                                                                    => venue1 map 1
+        0s announce org1 title=Aida                                                      => event1 v1
+        0s schedule event1 venue1 price=1 starts=100000s                                 => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g1/1                                                                 => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s schedule event1 venue1 price=1 starts=101800s                                 => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g2/2                                                                 => g2/2 of event1 in venue1 as of 1, secret 1, active v2
+        0s overlap event1 venue1 price=1 starts=100000s replaces=g1/1 replaces=g2/2      => refused: replaces is out of bounds: these sales are in different groups, so one showtime cannot replace them all
+        0s draft org1 event1                                                             => g3/3 v1
+        0s overlap g3/3 venue1 price=1 at=100000s at=101800s replaces=g1/1 replaces=g2/2 => g1/4 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/5 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show succession g1/1                                                          => replaced none, then g1/4
+        0s show succession g2/2                                                          => replaced none, then g2/5
+    "#]]);
+}
+
+#[test]
+fn new_tour_stays_in_the_group_of_the_sale_that_it_replaces() {
+    check(expect![[r#"
+        0s found Opera                                                      => org1
+        0s groups 4                                                         => done
+        0s build org1                                                       => venue1 map 1
+        0s announce org1 title=Aida                                         => event1 v1
+        0s schedule event1 venue1 price=1 starts=100000s                    => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g1/1                                                    => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s date event1 venue1 price=1 starts=100000s replaces=g1/1 until=9s => g1/1d1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show plan                                                        => 4 of 4, kept: none
+    "#]]);
+}
+
+#[test]
+fn replacement_is_refused_if_its_group_is_full() {
+    check_bounds(expect![[r#"
+        0s found Opera                                                => org1
+        0s groups 1                                                   => done
+        0s build org1                                                 => venue1 map 1
+        0s announce org1 title=Aida                                   => event1 v1
+        0s repeat 6 schedule event1 venue1 price=1 starts={}00000s    => g1/6 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s draft org1 event1                                          => g1/7 v1
+        0s activate g1/1                                              => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s groups 2                                                   => done
+        0s overlap event1 venue1 price=1 starts=100000s replaces=g1/1 => refused: showtimes of the replaced sale's group are at their limit
+        0s overlap g1/7 venue1 price=1 at=100000s replaces=g1/1       => g1/7 of event1 in venue1 as of 1, secret 1, provisioning v1
     "#]]);
 }

@@ -313,3 +313,15 @@ fn ticket_links_are_rate_limited_whether_or_not_any_are_sent() {
     assert_eq!(notify(links(1)), denied(Denial::TooOften(Timestamp(21 * MINUTE))));
     assert_eq!(bench.notices()[1..], [links(1)]);
 }
+
+#[test]
+fn patches_to_different_preferences_both_hold() {
+    let mut bench = Harness::registered();
+    let read = bench.account().unwrap().wishes;
+    let mut patch = |value| bench.change(PatchPreferences(Patch::new([value]).unless_changed_since(&read)));
+    assert_eq!(patch(PreferenceValue::Name("Anne".into())), DONE);
+    assert_eq!(patch(PreferenceValue::Messages(true)), DONE);
+    assert_eq!(patch(PreferenceValue::Name("Anna".into())), Err(Refusal::EditConflict));
+    assert!(matches!(patch(PreferenceValue::Language(LanguageCode(*b"D1"))), Err(Refusal::OutOfBounds { .. })));
+    assert_eq!(bench.account().unwrap().wishes, AccountPreferences { name: "Anne".into(), messages: true, ..read });
+}

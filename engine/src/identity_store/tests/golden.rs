@@ -64,6 +64,7 @@ let erasure = Erasure::Account(user);
             SignOutOthers(Some(7)), Wish(args.wishes.clone()), PutLink(why, 7, key), UseGrant(7), Confirm(7), Reset(7, hash()), SetPassword(hash(), 7),
             WantAddress(text()), TakeAddress(text(), at, Some(7)), AddLogin(login(), at), RemoveLogin(key), SetAuthenticator(app, 8),
             AddPasskey(passkey, 8), RemovePasskey(7), SetRecovery(vec![7]), Adopted(user), Close, SetCredentialId(vec![7]), ResetFactors,
+            PatchPreferences(Patch::new(args.wishes.values())),
         ]) },
         format_all_variants([AccountMail::Link(why), AccountMail::Known, AccountMail::Moved(text()), AccountMail::Changed]),
         { use RelayJob::*; [Invitation(7), AccountMail(user, crate::AccountMail::Known)].map(|it| format!("Errand {}", value_line(it))).into() },

@@ -125,6 +125,11 @@ impl World {
             "ledger" | "asked" => self.show_money(what),
             "sink" | "lanes" | "tries" => self.show_relays(what),
             "news" | "contacts" | "mails" => self.show_notifications(what),
+            "settings" | "round" | "pastphases" | "promos" => self.show_settings(what, showtime),
+            "taken" => match self.shard.query(&ShardQuery::Buyer { showtime, user }) {
+                ShardAnswer::Buyer(Some(view)) => format!("{} taken", view.taken),
+                _ => "nothing".into(),
+            },
             "consent" => self.show_consent(),
             "forgotten" | "traces" | "acting" => self.show_identity(what, user),
             "last" => {

@@ -3,7 +3,7 @@
 use super::*;
 
 pub(super) fn entries() -> Vec<Entry> {
-    vec![move_showtime_entry(), move_from_entry(), change_profile_entry(), amend_venue_entry()]
+    vec![move_showtime_entry(), move_from_entry(), change_profile_entry(), amend_profile_entry(), amend_venue_entry()]
 }
 
 const FIRST: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
@@ -114,6 +114,49 @@ fn change_profile_entry() -> Entry {
                 of,
                 (0..count).map(|number| (number.to_string(), dice.text(0, 1_000))).collect::<Vec<_>>(),
             )
+        },
+    }
+}
+
+fn amend_profile_command(command: DirectoryCommand, expected: Option<(&str, String)>) -> DirectoryCommand {
+    let DirectoryCommand::ChangeProfile(change) = command else { unreachable!("another command") };
+    let expected = expected.map(|(name, text)| (name.to_owned(), text)).into_iter().collect();
+    DirectoryCommand::AmendProfile(AmendProfile { change, expected })
+}
+
+fn amend_profile_entry() -> Entry {
+    let plain = change_profile_entry();
+    Entry {
+        verb: "retell",
+        // `retell org1 text=b was=a` is like `tell org1 text=b`, if the first text is still `a`.
+        read: |words| amend_profile_command(read("tell", words), Some(("t0", words.option("was").unwrap_or_default()))),
+        samples: vec![(700, amend_profile_command(plain.samples[0].1.clone(), Some(("age", "12".into()))))],
+        valid_cases: vec![(
+            amend_profile_command(plain.valid_cases[0].0.clone(), Some(("age", String::new()))),
+            no_setup,
+        )],
+        refusal_cases: || {
+            let missing = |row| exclusive_with(row, &["NoSuchOrganisation", "NoSuchVenue", "NoSuchEvent"]);
+            vec![
+                row!(AmendProfile, "OutOfBounds", |args| args.expected.insert("other".into(), text_of_len(1_001))),
+                missing(row!(AmendProfile, "NoSuchOrganisation", |args| args.change.of =
+                    ProfileOf::Organisation(OrganisationId(9)))),
+                missing(row!(AmendProfile, "NoSuchVenue", |args| args.change.of = ProfileOf::Venue(VenueId(9)))),
+                missing(row!(AmendProfile, "NoSuchEvent", |args| args.change.of = ProfileOf::Event(EventId(9)))),
+                row!(AmendProfile, "EditConflict", |args| args.expected.insert("age".into(), "6".into())),
+                row!(AmendProfile, "AtCapacity", |args| args
+                    .change
+                    .texts
+                    .extend((0..16).map(|it| (it.to_string(), text_of_len(1))))),
+            ]
+        },
+        generate: |dice, model| {
+            let command = (change_profile_entry().generate)(dice, model);
+            let name = dice.pick(&["0", "2"]);
+            let DirectoryCommand::ChangeProfile(change) = &command else { unreachable!("another command") };
+            let current = model.profile(change.of).remove(name).unwrap_or_default();
+            let read = if dice.one_in(4) { dice.text(0, 1_000) } else { current };
+            amend_profile_command(command, (!dice.one_in(6)).then_some((name, read)))
         },
     }
 }

@@ -102,19 +102,29 @@ fn schedule_accessible_entry() -> Entry {
     }
 }
 
+/// Marks a single showtime as the relocation of the first sale that it replaces.
+fn relocate(planned: &mut Planned, replaced: &[ShowtimeId]) {
+    if let (Planned::Showtime(args), Some(&former)) = (planned, replaced.first()) {
+        args.draw_secret = mark_as_relocated(args.draw_secret, former);
+    }
+}
+
 fn schedule_overlapping_entry() -> Entry {
     Entry {
         verb: "overlap",
         // `overlap event1 … beside=g1/1 replaces=g2/2` is like `schedule event1 …` with declared overlaps. Given a
-        // draft instead of an event, it publishes the draft.
+        // draft instead of an event, it publishes the draft. `relocates=yes` marks it as a relocation.
         read: |words| {
-            let DirectoryCommand::ScheduleAccessible(ScheduleAccessible { planned, .. }) = read("reserve", words)
+            let DirectoryCommand::ScheduleAccessible(ScheduleAccessible { mut planned, .. }) = read("reserve", words)
             else {
                 unreachable!("another command")
             };
             let named = |name: &str| words.all(name).iter().map(|text| script::showtime_id(text)).collect();
             let beside = named("beside");
-            let replaced = named("replaces");
+            let replaced: Vec<_> = named("replaces");
+            if words.option("relocates").is_some() {
+                relocate(&mut planned, &replaced);
+            }
             let hours = words.number("hours");
             DirectoryCommand::ScheduleOverlapping(ScheduleOverlapping {
                 beside,
@@ -155,7 +165,7 @@ fn schedule_overlapping_entry() -> Entry {
             ]
         },
         generate: |dice, model| {
-            let planned = match dice.one_in(2) {
+            let mut planned = match dice.one_in(2) {
                 true => Planned::Showtime(any::schedule(dice, model)),
                 false => Planned::Draft(any::publish_draft(dice, model)),
             };
@@ -178,6 +188,9 @@ fn schedule_overlapping_entry() -> Entry {
                 0 => beside = vec![ShowtimeId(1); 1_001],
                 1 => replaced = vec![ShowtimeId(1); 1_001],
                 _ => {}
+            }
+            if dice.one_in(4) {
+                relocate(&mut planned, &replaced);
             }
             let hours = dice.pick(&[None, Some(24), Some(8_760), Some(8_761)]);
             let names_all = hours.is_none() || !replaced.is_empty();

@@ -37,6 +37,8 @@ fn change(word: &str) -> ShowtimeChange {
                 checks_names: terms.contains(&"names"),
             })
         }
+        ("former", sales) => ShowtimeChange::FormerSales(sales.split(',').map(parse_showtime).collect()),
+        ("codes", sale) => ShowtimeChange::ShareCodes(parse_showtime(sale)),
         ("replace", _) => ShowtimeChange::Replace,
         ("reset", _) => ShowtimeChange::ResetScans,
         _ => panic!("no such change: {word}"),
@@ -48,7 +50,7 @@ fn changes(showtime: ShowtimeId, job: u64, words: &[&str]) -> ShardCommand {
 }
 
 /// Random quotas, phases, entry windows or corrections of the seat map. A few are invalid.
-fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<ShowtimeChange> {
+pub(super) fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<ShowtimeChange> {
     let mut map = SeatMap::clone(&model.shows.get(&id)?.seat_map);
     let categories = map.categories.len() as u64;
     let mut at = model.now;
@@ -129,7 +131,7 @@ fn apply_changes() -> Entry {
     Entry {
         verb: "apply",
         read: |Line { words, showtime, .. }| changes(showtime, words[0].parse().unwrap(), &words[1..]),
-        samples: vec![(10_500, changes(SHOWTIME, 7, &WORDS))],
+        samples: vec![(10_500, changes(SHOWTIME, 7, &WORDS)), (10_710, changes(SHOWTIME, 8, &["former=1,2"]))],
         valid_cases: vec![(changes(SHOWTIME, 7, &["hours=2"]), no_setup)],
         refusal_cases: |_| {
             vec![

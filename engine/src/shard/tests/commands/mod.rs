@@ -36,6 +36,7 @@ mod queue;
 mod relays;
 pub(super) mod rooms;
 mod sale;
+mod settings;
 mod shop_data;
 pub(super) mod tours;
 mod transactions;
@@ -116,6 +117,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         rooms::entries(),
         jobs::entries(),
         tours::entries(),
+        settings::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

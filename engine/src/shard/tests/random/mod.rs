@@ -12,6 +12,7 @@ mod order_records;
 mod queries;
 mod rare;
 mod rehearsal;
+mod settings;
 mod shop_data;
 mod tours;
 
@@ -68,6 +69,8 @@ struct MachineAndModel {
     has_identity: bool,
     /// Whether a command of the box office has been applied.
     has_box_office: bool,
+    /// Whether a sale counts the places of others. Those go on selling in random runs, which can raise a tour's totals.
+    has_former_sales: bool,
     /// A copy of the orders that is kept up to date only through the list of changes.
     replica: shop_data::OrderReplica,
 }
@@ -87,6 +90,7 @@ impl MachineAndModel {
             since: Vec::new(),
             has_identity: false,
             has_box_office: false,
+            has_former_sales: false,
             replica: Default::default(),
         }
     }
@@ -116,7 +120,9 @@ impl MachineAndModel {
         }
         let refund = self.predict_refund(at, &envelope.command);
         let reply = self.shard.apply(at, std::slice::from_ref(envelope)).remove(0);
-        let before = (!self.model.tours.is_empty()).then(|| self.model.clone());
+        self.has_former_sales |= matches!(&envelope.command, ShardCommand::ApplyChanges(args)
+            if matches!(args.changes[..], [ShowtimeChange::FormerSales(_)]));
+        let before = (!self.model.tours.is_empty() && !self.has_former_sales).then(|| self.model.clone());
         let wanted = self.model.apply(at, envelope);
         before.map_or(Ok(()), |before| tours::check_invariants(&before, &self.model, &envelope.command))?;
         if let (Some(reported), false, false) = (refund, reply.replayed, reply.result == Err(Refusal::RequestIdReused))
@@ -138,6 +144,7 @@ impl MachineAndModel {
         require_equal("oldest fact", &self.shard.events(1, 1).err(), &self.model.events(1).err())?;
         self.shard.audit()?;
         self.compare_state()?;
+        self.check_patch_is_stored(&envelope.command, &reply)?;
         self.compare_tours()?;
         self.compare_shop_data()?;
         if self.has_box_office {
@@ -212,8 +219,8 @@ fn shrink(mut moves: Vec<RunStep>, mut reason: String, bounds: Bounds) -> (Vec<R
             let mut fewer = moves.clone();
             // Without its level, a run could fail for another reason.
             let keeps_level = !fewer.drain(from..(from + chunk).min(moves.len())).any(|step| is_raise(&step));
-            match run_steps(&fewer, bounds) {
-                Err((index, why)) if keeps_level => {
+            match keeps_level.then(|| run_steps(&fewer, bounds)) {
+                Some(Err((index, why))) => {
                     fewer.truncate(index + 1);
                     moves = fewer;
                     reason = why;

@@ -43,6 +43,8 @@ impl MachineAndModel {
             args(ShardQuery::Seats(showtime), ShardAnswer::Seats(seats))?;
             let report = Some(Box::new(model.report(showtime)));
             args(ShardQuery::Report(showtime), ShardAnswer::Report(report))?;
+            let settings = Some(Box::new(model.settings_view(showtime)));
+            args(ShardQuery::Settings(showtime), ShardAnswer::Settings(settings))?;
             let terms = Some(Box::new(model.terms(showtime)));
             args(ShardQuery::Terms(showtime), ShardAnswer::Terms(terms))?;
             args(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
