@@ -8,10 +8,10 @@ use crate::options::Options;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
-    ActivateShowtime, ArchiveShowtime, ChangeProfile, CloseUnused, CreateEvent, CreateOrganisation, CreateShowtime,
-    CreateUser, DeleteEvent, DescribeVenue, DirectoryCommand, EventDetails, GrantRole, KeepGroup, MoveShowtime,
-    OrganisationId, Outcome, Picture, ProfileOf, PutPicture, RevokeRole, Role, RotateTokenKey, Sale, ScheduleShowtime,
-    ShardCommand, Timestamp, UpdateEvent, UpdateOrganisation, UpdateUser, UpdateVenue, UserId,
+    ActivateShowtime, AmendProfile, ArchiveShowtime, ChangeProfile, CloseUnused, CreateEvent, CreateOrganisation,
+    CreateShowtime, CreateUser, DeleteEvent, DescribeVenue, DirectoryCommand, EventDetails, GrantRole, KeepGroup,
+    MoveShowtime, OrganisationId, Outcome, Picture, ProfileOf, PutPicture, RevokeRole, Role, RotateTokenKey, Sale,
+    ScheduleShowtime, ShardCommand, Timestamp, UpdateEvent, UpdateOrganisation, UpdateUser, UpdateVenue, UserId,
 };
 
 /// The maximum number of token keys to add.
@@ -72,12 +72,13 @@ impl CatalogueEditor {
                 let time_zone = (*self.dice.pick(&["Europe/Vienna", "America/Lima"])).to_owned();
                 self.propose(DirectoryCommand::DescribeVenue(DescribeVenue { by: BY, venue, time_zone })).await;
                 let texts = [("address".to_owned(), format!("Street {}", self.dice.within(1..=99)))].into();
-                self.propose(DirectoryCommand::ChangeProfile(ChangeProfile {
-                    by: BY,
-                    of: ProfileOf::Venue(venue),
-                    texts,
-                }))
-                .await;
+                let first = ChangeProfile { by: BY, of: ProfileOf::Venue(venue), texts };
+                self.propose(DirectoryCommand::ChangeProfile(first.clone())).await;
+                // This conflicts if the first change was lost.
+                let texts = [("address".to_owned(), "Main Square".to_owned())].into();
+                let amend =
+                    AmendProfile { change: ChangeProfile { by: BY, of: first.of, texts }, expected: first.texts };
+                self.propose(DirectoryCommand::AmendProfile(amend)).await;
                 let picture = self.dice.percent(70).then(|| Picture { small: vec![1; 10], large: vec![2; 100] });
                 let request = PutPicture { organisation, event: self.catalogue.event, picture };
                 if let Some(showtime) = self.catalogue.showtimes.first() {

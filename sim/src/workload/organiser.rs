@@ -7,9 +7,9 @@ use crate::dice::Dice;
 use crate::options::Options;
 use crate::options::market::{BEACON_ROUND, Opening, pick_admission_limits};
 use vestibule_engine::{
-    AreaId, AwaitOpening, BlockSeats, CloseQueue, CountAddresses, KeepAccessible, Method, Millis, OpenQueue,
-    PauseQueue, RecordBeacon, ResumeQueue, SalePatch, SeatId, SetQueueMessage, ShardCommand, ShowtimeId, SizeArea,
-    UnblockSeats, UpdateSale,
+    AreaId, AwaitOpening, BlockSeats, ChangeSettings, CloseQueue, CountAddresses, KeepAccessible, Method, Millis,
+    OpenQueue, Patch, PauseQueue, RecordBeacon, ResumeQueue, SalePatch, SeatId, SetQueueMessage, SettingValue,
+    SettingsChange, ShardCommand, ShowtimeId, SizeArea, UnblockSeats, UpdateSale,
 };
 
 /// Puts everything on sale, if that is not done yet, and runs the sale until the run closes.
@@ -139,6 +139,12 @@ impl Organiser {
                 self.client.shard(group, ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text })).await;
                 let hours = self.dice.percent(70).then_some(24);
                 self.client.shard(group, ShardCommand::KeepAccessible(KeepAccessible { showtime, hours })).await;
+                // The patch conflicts unless that message is set. Checkers follow the queue's settings only in `UpdateSale`.
+                let values =
+                    vec![SettingValue::Message(Some("now".to_owned())), SettingValue::AccessibleHours(Some(48))];
+                let patch = Patch { values, expected: vec![SettingValue::Message(Some("soon".to_owned()))] };
+                let request = ChangeSettings { showtime, change: SettingsChange::Showtime(patch) };
+                self.client.shard(group, ShardCommand::ChangeSettings(Box::new(request))).await;
             }
         }
     }

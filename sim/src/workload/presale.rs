@@ -126,6 +126,8 @@ pub(super) async fn sell_shared_quota(
         }]),
     ];
     client.shard(group, apply(showtime, changes)).await?.ok()?;
+    // A group below level 7 does not take this change.
+    client.shard(group, apply(showtime, vec![ShowtimeChange::FormerSales(vec![old])])).await;
     client.shard(group, ShardCommand::OpenQueue(OpenQueue { showtime })).await?.ok()?;
     let buyers = [7, 8, 9].map(|seat| buy(client, showtime, SeatId(seat), dice.number(), Duration::ZERO));
     Some(join_all(buyers).await.into_iter().flatten().collect())
