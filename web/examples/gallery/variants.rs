@@ -5,8 +5,8 @@ use super::sample::{add_variant, copy_sample};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
     AreaPlaces, BlockedSeatsPage, Cluster, ClusterMove, Console, DedicatedGroupView, DrawPage, GuestList, Lots,
-    MovedDraw, OrganiserOrder, Outstanding, Planner, QueuePage, RevenueRow, RevenueTables, SaleState, SaleTerms,
-    SalesReport, SavedField, SavedValue, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
+    MovedDraw, Outstanding, Planner, QueuePage, RevenueRow, RevenueTables, SaleState, SaleTerms, SalesReport,
+    SavedField, SavedValue, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
 };
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -102,7 +102,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     conflict.is_area_resized = false;
     let changed = add_variant(samples, "office-seats", "area-theirs");
     *changed.view() = conflict;
-    changed.frame.conflicts = Some(vec![SavedField { item: Some("Terrace".to_owned()), ..saved_field("pass-name", "3000") }]);
+    changed.frame.conflicts =
+        Some(vec![SavedField { item: Some("Terrace".to_owned()), ..saved_field("pass-name", "3000") }]);
 
     let line = |by, quantity, gross, back| RevenueRow {
         by,

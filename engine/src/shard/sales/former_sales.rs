@@ -47,6 +47,6 @@ impl Shard {
 
     /// Every sale that counts towards the limits of another.
     pub(in crate::shard) fn all_former_sales(&self) -> BTreeSet<ShowtimeId> {
-        self.attributes.iter().flat_map(|(_, it)| &it.former_sales).copied().collect()
+        self.attributes.values().flat_map(|it| &it.former_sales).copied().collect()
     }
 }

@@ -79,8 +79,7 @@ pub(crate) async fn save(
     let app = visit.app.clone();
     // The off switch is a form of its own.
     if form.has("enabled") {
-        let mut input = RoomInput::default();
-        input.enabled = Some(form.text("enabled") == "1");
+        let input = RoomInput { enabled: Some(form.text("enabled") == "1"), ..RoomInput::default() };
         with_retry(|| app.rooms.update_room(caller, id, &form.key, &input, None)).await?;
         return redirect(visit, &path_of(id), "room-saved");
     }

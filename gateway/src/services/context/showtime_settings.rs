@@ -6,8 +6,8 @@ use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::step;
 use vestibule_engine::{
-    ChangeSettings, ChangeTour, GetPromoCodes, GetShowtimeSettings, Patch, PromoSettings, PromoValue, Refusal, RequestId,
-    SettingValue, SettingsChange, SettingsView, ShardCommand, ShowtimeChange, ShowtimeId,
+    ChangeSettings, ChangeTour, GetPromoCodes, GetShowtimeSettings, Patch, PromoSettings, PromoValue, Refusal,
+    RequestId, SettingValue, SettingsChange, SettingsView, ShardCommand, ShowtimeChange, ShowtimeId,
 };
 
 impl Context {

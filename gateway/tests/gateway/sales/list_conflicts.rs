@@ -268,3 +268,13 @@ async fn shared_code_patch_keeps_omitted_fields() {
         assert_eq!(lines(&json!([saved]), &["/code", "/maxOrders"]), [expected]);
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn upcoming_phase_does_not_undo_bot_protection() {
+    let it = open().await;
+    let phase = json!({"name": "General", "startsAt": "2026-12-01T09:00:00Z", "entry": {"admits": "anybody"}});
+    it.ok("POST ~/phases", json!({"upcoming": [phase]})).await;
+    it.ok("PATCH ~/entry", json!({"proofOfWork": true})).await;
+
+    assert_eq!(it.get("~/phases").await["upcoming"][0]["entry"]["proofOfWork"], true);
+}
