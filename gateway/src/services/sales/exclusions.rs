@@ -42,7 +42,7 @@ impl Exclusion {
 
     /// The exclusions that concern this new performance.
     pub(super) fn list(source: &DateSettings, origin: Origin, target: &Target<'_>) -> Vec<Self> {
-        let is_copy = origin != Origin::Replaced;
+        let is_copy = !origin.is_replaced();
         let lacks_type = |promo: &PromoCode| for_other_types(promo, &source.types(), target.types).is_none();
         let applies = |exclusion: &Self| match exclusion {
             Self::IssuedCodes | Self::Uses => is_copy,

@@ -13,8 +13,8 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use vestibule_engine::{
     CategoryId, Currency, Level, Millis, Money, PHASES_MAX, Patchable, PromoCode, PromoEffect, PromoLimits,
-    SEATS_PER_HOLD_MAX, Sale, SalePhase, SeatMap, SettingValue, ShowtimeSettings, TICKET_TYPES_MAX, TicketType,
-    Timestamp, TypeSettings, VenueId,
+    SEATS_PER_HOLD_MAX, Sale, SalePhase, SeatMap, SettingValue, ShowtimeId, ShowtimeSettings, TICKET_TYPES_MAX,
+    TicketType, TicketTypeId, Timestamp, TypeSettings, VenueId,
 };
 
 /// Sales from this level on record their past phases, their ended promo codes, and that their limit per address is off by choice.
@@ -26,6 +26,18 @@ pub(super) enum Origin {
     /// It was copied. A job from before 0.7.0 has no shift, and gets the sale as it is now.
     Original(Option<SaleShift>),
     Replaced,
+    /// It is replaced by its own copy, whose draft began with its first prices and limits.
+    ReplacedOriginal,
+}
+
+impl Origin {
+    pub(super) fn of_replaced(id: ShowtimeId, original: Option<ShowtimeId>) -> Self {
+        if original == Some(id) { Self::ReplacedOriginal } else { Self::Replaced }
+    }
+
+    pub(super) const fn is_replaced(self) -> bool {
+        matches!(self, Self::Replaced | Self::ReplacedOriginal)
+    }
 }
 
 /// What the draft or the request has chosen for a new performance.
@@ -98,7 +110,7 @@ impl Inherited {
     pub(super) fn new(source: &DateSettings, origin: Origin, target: &Target<'_>, now: Timestamp) -> Self {
         let shift = match origin {
             Origin::Original(shift) => shift,
-            Origin::Replaced => None,
+            Origin::Replaced | Origin::ReplacedOriginal => None,
         };
         let mut it = Self {
             settings: source.settings_for(origin),
@@ -197,22 +209,29 @@ impl Inherited {
     }
 }
 
-/// The ticket types of a replacement. Without any of its own, it has those of `replaced`. Otherwise it gets those that
-/// promo codes unlock, so that the codes keep working.
-pub(super) fn add_replaced_types(own: &mut Vec<TypeSettings>, replaced: &DateSettings, currency: Option<Currency>) {
+/// Adds the ticket types of `replaced` that a replacement lacks. If its draft began with them, the organiser has removed
+/// those, and it gets only the ones that promo codes unlock, so that the codes keep working.
+pub(super) fn add_replaced_types(
+    own: &mut Vec<TypeSettings>,
+    replaced: &DateSettings,
+    origin: Origin,
+    currency: Option<Currency>,
+) {
     if currency != Some(replaced.currency) {
         return;
     }
     let former = &replaced.view.settings.types;
-    if own.is_empty() {
+    if own.is_empty() && origin == Origin::Replaced {
         own.clone_from(former);
         return;
     }
-    for promo in replaced.codes.iter().map(|it| &it.promo).filter(|it| !replaced.has_ended(it)) {
-        let PromoEffect::Unlock(id) = promo.effect else { continue };
-        let Some(unlocked) = usize::from(id.0).checked_sub(1).and_then(|index| former.get(index)) else { continue };
-        if own.len() < TICKET_TYPES_MAX && find_by_name(&plain_types(own), &unlocked.ticket_type.name).is_none() {
-            own.push(unlocked.clone());
+    let is_unlocked = |id: TicketTypeId| {
+        replaced.codes.iter().any(|it| it.promo.effect == PromoEffect::Unlock(id) && !replaced.has_ended(&it.promo))
+    };
+    for (id, it) in (1..=u8::MAX).map(TicketTypeId).zip(former) {
+        let is_kept = is_unlocked(id) || origin == Origin::Replaced && !it.ticket_type.is_retired;
+        if is_kept && own.len() < TICKET_TYPES_MAX && find_by_name(&plain_types(own), &it.ticket_type.name).is_none() {
+            own.push(it.clone());
         }
     }
 }
@@ -228,6 +247,34 @@ impl DateSettings {
         match origin {
             Origin::Original(Some(_)) => self.first_settings(),
             Origin::Original(None) | Origin::Replaced => self.view.settings.clone(),
+            Origin::ReplacedOriginal => self.resumed_settings(),
+        }
+    }
+
+    /// The current settings, but with the first prices and limits, and a phase that has already begun and catches up.
+    fn resumed_settings(&self) -> ShowtimeSettings {
+        let current = &self.view.settings;
+        let Some(begun) = self.recorded_phases().and_then(|(_, begun)| begun.first()) else { return current.clone() };
+        let first = self.first_settings();
+        let prices = (0..).map(CategoryId).zip(first.prices.iter().zip(&current.prices));
+        let catch_up = SalePhase {
+            // A phase needs a name.
+            name: if current.phase_name.is_empty() { &begun.name } else { &current.phase_name }.clone(),
+            starts_at: current.opens_at.map_or(begun.starts_at, |at| at.min(begun.starts_at)),
+            gate: None,
+            prices: prices.filter(|(_, (old, new))| old != new).map(|(id, (_, new))| (id, new.amount)).collect(),
+            seats_per_buyer_max: Some(current.seats_per_buyer_max).filter(|max| *max != first.seats_per_buyer_max),
+            rate_per_minute: Some(current.rate_per_minute).filter(|rate| *rate != first.rate_per_minute),
+        };
+        if catch_up.prices.is_empty() && catch_up.seats_per_buyer_max.or(catch_up.rate_per_minute).is_none() {
+            return current.clone();
+        }
+        ShowtimeSettings {
+            prices: first.prices,
+            seats_per_buyer_max: first.seats_per_buyer_max,
+            rate_per_minute: first.rate_per_minute,
+            phases: std::iter::once(catch_up).chain(current.phases.iter().cloned()).collect(),
+            ..current.clone()
         }
     }
 

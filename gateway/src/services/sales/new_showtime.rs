@@ -124,7 +124,7 @@ impl Provisioner {
         let id = record.showtime;
         let mut sources = Vec::new();
         for &old in replaced {
-            sources.push((Origin::Replaced, *DateSettings::read(&self.ctx, old).await?));
+            sources.push((Origin::of_replaced(old, publication.original), *DateSettings::read(&self.ctx, old).await?));
         }
         if let Some(original) = publication.original.filter(|it| !replaced.contains(it)) {
             sources.push((Origin::Original(publication.sale_shift), *DateSettings::read(&self.ctx, original).await?));
@@ -177,7 +177,7 @@ impl Provisioner {
 type Sources = [(Origin, DateSettings)];
 
 fn replaced_sales(sources: &Sources) -> impl Iterator<Item = &DateSettings> {
-    sources.iter().filter(|(origin, _)| *origin == Origin::Replaced).map(|(_, it)| it)
+    sources.iter().filter(|(origin, _)| origin.is_replaced()).map(|(_, it)| it)
 }
 
 /// Takes over the access codes of a replaced sale in the same group, with their uses. In a tour, the rounds have them.
@@ -197,7 +197,9 @@ fn remaining_changes(
     let mut wanted = created.clone();
     if wanted.types.is_empty() {
         wanted.types = drafted_types(publication);
-        replaced_sales(sources).for_each(|old| add_replaced_types(&mut wanted.types, old, Some(date.currency)));
+        for (origin, old) in sources.iter().filter(|(origin, _)| origin.is_replaced()) {
+            add_replaced_types(&mut wanted.types, old, *origin, Some(date.currency));
+        }
     }
     let types = plain_types(&wanted.types);
     let target = Target {

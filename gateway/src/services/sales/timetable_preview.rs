@@ -249,9 +249,9 @@ impl RunService {
 
         if let Some(id) = replaced.or(outline.original) {
             let (source, current) = read_timetable(&self.ctx, id).await?;
-            let mut origin = Origin::Replaced;
+            let mut origin = Origin::of_replaced(id, outline.original);
             if replaced.is_some() {
-                add_replaced_types(&mut types, &source, outline.price_currency());
+                add_replaced_types(&mut types, &source, origin, outline.price_currency());
             } else {
                 origin = Origin::Original(Anchors::of(&source.first_timetable()).shift_to(&outline));
             }

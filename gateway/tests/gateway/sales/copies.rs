@@ -309,6 +309,18 @@ async fn date_added_to_a_running_sale_is_in_its_current_phase_with_the_chosen_pr
 }
 
 #[tokio::test(start_paused = true)]
+async fn copy_that_replaces_its_original_does_not_return_to_the_presale() {
+    let it = past_presale(World::new()).await;
+    it.ok("PATCH ~/prices", json!({"prices": {"Stalls": eur(6_500)}})).await;
+    let copy = text(&it.ok("POST ~/copy", json!({"startsAt": it.body["startsAt"]})).await["showtimeId"]);
+    let published = it.ok(&format!("POST /showtimes/{copy}/publish"), json!({"replaces": it.sales})).await;
+
+    let settings = settings_of(&it, &text(&published["showtimeId"]));
+    assert_eq!((&*settings.phase_name, &settings.admits), ("General sale", &SaleAudience::Anybody));
+    assert_eq!((settings.prices[0].amount, settings.seats_per_buyer_max), (6_500, 8));
+}
+
+#[tokio::test(start_paused = true)]
 async fn opening_of_an_unopened_sale_moves_with_the_date() {
     let mut it = open().await;
     add_unopened_sale(&mut it).await;

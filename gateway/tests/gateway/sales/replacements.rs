@@ -160,3 +160,23 @@ async fn replacement_with_its_own_types_gets_those_that_promo_codes_unlock() {
         ["CREW 2"]
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn replacement_with_a_ticket_type_of_its_own_keeps_the_others() {
+    let it = open().await;
+    let ticket_type = |name: &str, amount| json!({"name": name, "prices": {"Stalls": eur(amount)}});
+    let former = [ticket_type("Child", 1_000), ticket_type("Senior", 2_000)];
+    it.ok("POST ~/ticket-types", json!({"version": 0, "items": former})).await;
+    let mut body = it.body.clone();
+    body["draft"] = json!(true);
+    body["sale"]["opensAt"] = json!("2026-11-21T09:00:00Z");
+    let draft = text(&it.ok("POST /showtimes", body).await["showtimeId"]);
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let prices = format!("/organiser/drafts/{draft}/prices");
+    staff.open(&prices).await;
+    staff.submit_as_shown(&prices, &[("type-0", "Senior"), ("type-0-price-0", "30")]).await;
+    let published = it.ok(&format!("POST /showtimes/{draft}/publish"), json!({"replaces": it.sales})).await;
+
+    let types = it.get(&format!("/showtimes/{}/ticket-types", text(&published["showtimeId"]))).await;
+    assert_eq!(lines(&types["items"], &["/name", "/prices/Stalls/amount"]), ["Senior 3000", "Child 1000"]);
+}
