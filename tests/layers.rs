@@ -547,8 +547,12 @@ fn names_an_item(before: &[String]) -> bool {
     let is_visible = ["pub", ")", "const"].contains(&first.as_str())
         && ["struct", "enum", "trait", "type", "const", "fn"].contains(&second.as_str());
     let count = |brace: &str| before.iter().filter(|token| *token == brace).count();
-    // No `impl` block contains an enum, so one in braces is declared through a macro.
-    is_visible && (second == "enum" || count("{") == count("}")) || first == "!" && second == "{"
+    // No `impl` block contains an enum or a struct, so one in braces is declared through a macro.
+    let is_declared = is_visible && (second == "enum" || second == "struct" || count("{") == count("}"));
+    // `patchable!` declares the enum of a struct's values: `pub struct Name => Value`.
+    let follows_struct =
+        matches!(before, [.., word, _, equals, arrow] if [word, equals, arrow] == ["struct", "=", ">"]);
+    is_declared || follows_struct || first == "!" && second == "{"
 }
 
 /// Parses `a::{b, c::d as e}` and advances `at` past it. Returns each path with its local name.

@@ -71,6 +71,10 @@ const MESSAGES: &[(&str, &str)] = &[
         "showtimes of all groups",
         "a shard can have at most {max} showtimes, and all are full: ask the operator for more",
     ),
+    (
+        "showtimes of the replaced sale's group",
+        "a replacement stays in the old sale's shard, which can have at most {max} showtimes and is full: delete unused drafts",
+    ),
     ("sign-ins of the account", "an account can have at most {max} external sign-ins: remove one"),
     ("sinks", "a shard can have at most {max} sinks: remove an unused one"),
     ("subjects", "one action can cover at most {max} resources: select fewer"),

@@ -22,6 +22,11 @@ pub(crate) async fn retry_on_conflict<T, F: Future<Output = Result<T, ServiceErr
     Err(ServiceError::Unavailable("too many concurrent changes: try again".to_owned()))
 }
 
+/// Whether a field that a patch relies on has changed.
+pub(crate) const fn is_edit_conflict(error: &ServiceError) -> bool {
+    matches!(error, ServiceError::Refused { refusal: Refusal::EditConflict, .. })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

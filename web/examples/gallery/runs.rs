@@ -12,11 +12,12 @@ use vestibule_web::views::{
     WaitlistPlace,
 };
 
-const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access phases windows opening closing \
+const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access shared-code phases windows opening closing \
     returns transfers resale offers waitlist message tax limits timers admission gaps addresses accessible";
 const PARTS: &str = "per-order per-buyer quota from until joining tax percent-off amount-off unlocks uses except rate active \
     days hours transfer-hours code-hours claim session hold hold-total payment capacity held";
-const WORDS: &str = "dates-on dates-off dates-draw dates-fifo dates-passthrough dates-reject dates-if-wanted";
+const WORDS: &str =
+    "dates-on dates-off dates-draw dates-fifo dates-passthrough dates-reject dates-if-wanted dates-own-code";
 const CONFLICTS: &str = "dearer code invitations taken band type currency uses sold ordered full late replaced before-opening after-closing";
 
 fn day(number: u8) -> Moment {
@@ -141,7 +142,7 @@ fn add_corrections(samples: &mut Vec<Sample>) {
 /// Every kind of time and conflict, in no meaningful combination.
 fn add_timetables(samples: &mut Vec<Sample>) {
     let mut misfits = ["before-opening", "after-closing", "outside"].into_iter();
-    let kinds = "prequeue opening phase type transfers returns closing start day-from day-until end".split(' ');
+    let kinds = "prequeue opening phase type promo transfers returns closing start day-from day-until end".split(' ');
     let row =
         |kind| TimeRow { kind, name: "1".to_owned(), before: Some(day(1)), after: day(8), misfit: misfits.next() };
     let timetable: Vec<_> = kinds.map(row).collect();
@@ -182,6 +183,9 @@ fn add_timetables(samples: &mut Vec<Sample>) {
         "amounts",
         "missing-items",
     ];
+    review.has_rounds = true;
+    review.method = "passthrough".to_owned();
+    review.opens_at = Some(day(1));
     review.replacements.insert(show().showtime, inherited.clone());
     review.inherited = Some(InheritedView { is_copy: true, exclusions: exclusions.into(), ..inherited });
 }

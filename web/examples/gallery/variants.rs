@@ -53,8 +53,14 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let replaced = copy_sample(samples, "organiser-live-early", "organiser-live-replaced");
     replaced.page = Box::new(basic_console(sale_stats(SaleState::Closed, 12)));
     replaced.view::<Console>().successor = Some("showtime_14".to_owned());
-    add_variant(samples, "organiser-terms", "theirs").frame.conflicts =
-        Some(vec![saved_field("plan-opens", "2027-01-12 10:00"), saved_field("terms-choose", "15")]);
+    let switch =
+        |label: &str, key: &str| SavedField { value: SavedValue::Key(key.to_owned()), ..saved_field(label, "") };
+    let times = ["plan-opens", "round-opening", "terms-start", "terms-returns-deadline", "form-promo-until"];
+    let mut conflicts = Vec::from(times.map(|label| saved_field(label, "2027-01-12 10:00")));
+    conflicts.push(switch("waitlist-org-enabled", "edit-conflict-on"));
+    conflicts.push(switch("waitlist-org-open-early", "edit-conflict-off"));
+    add_variant(samples, "organiser-terms", "theirs").frame.conflicts = Some(conflicts);
+    add_variant(samples, "organiser-live-early", "held").view::<Console>().figures.blocked = 28;
     add_variant(samples, "organiser-terms-open", "addresses").view::<SaleTerms>().has_email_limit = true;
     for placement in ["moves", "live", "not-selling", "other-plan", "former-sales", "none-left"] {
         add_variant(samples, "organiser-terms", &format!("rush-{placement}")).view::<SaleTerms>().dedicated_group =

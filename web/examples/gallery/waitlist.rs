@@ -93,6 +93,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         ("organiser-off", "", Vec::new()),
     ] {
         let mut forms = forms(&[("enabled", enabled), ("open-early", ""), ("offer-seconds", "43200")]);
+        forms.values.retain(|_, value| !value.is_empty());
         forms.saved.clone_from(&forms.values);
         let is_accepting = !demand.is_empty();
         let waiting = demand.iter().map(|row| row.entries).sum();

@@ -3,7 +3,7 @@
 use super::cancelled::path_of;
 use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::{format_amount, parse_amount};
-use super::run_page::{dearer_types, next_path};
+use super::run_page::dearer_types;
 use super::timetable::timetable_rows;
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::extract::{Id, Query};
@@ -14,6 +14,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::RefusedField;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
+use crate::pages::shared::next_path::next_path;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, money, order_number};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};

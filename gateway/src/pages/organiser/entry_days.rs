@@ -2,13 +2,14 @@
 
 use super::form_state::RejectedForm;
 use super::row_list::{Row, RowList, parse_time};
-use super::run_page::{next_path, price_bands, render_run_page};
+use super::run_page::{price_bands, render_run_page};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
+use crate::pages::shared::next_path::next_path;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_schedule::sale_schedule;
 use crate::pages::shared::visit::Visit;

@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 use vestibule_web::views::Forms;
 
 /// A form that was not saved, as it was submitted, and its validation errors.
-pub(in crate::pages) struct RejectedForm<'a> {
-    pub(in crate::pages) form: &'a Form,
-    pub(in crate::pages) errors: FieldErrors,
+pub(super) struct RejectedForm<'a> {
+    pub(super) form: &'a Form,
+    pub(super) errors: FieldErrors,
 }
 
 /// Builds the state of one form: the saved values of its fields, overridden by the edits in a rejected form.
-pub(in crate::pages) fn form_state(
+pub(super) fn form_state(
     visit: &mut Visit,
     fields: &[Field],
     rejected: Option<RejectedForm<'_>>,

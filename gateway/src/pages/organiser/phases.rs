@@ -5,7 +5,7 @@ use super::form_state::RejectedForm;
 use super::planner::prices::{format_amount, parse_amount};
 use super::pricing_forms::{positive, text_of};
 use super::row_list::{Row, RowList, parse_time};
-use super::run_page::{next_path, price_bands, render_run_page};
+use super::run_page::{price_bands, render_run_page};
 use super::timetable::{Question, ask_before_saving};
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::idempotency::IdempotencyKey;
@@ -16,6 +16,7 @@ use crate::pages::shared::entry_requirements::{describe_admits, format_admits, p
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
+use crate::pages::shared::next_path::next_path;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::money;
 use crate::pages::shared::visit::Visit;

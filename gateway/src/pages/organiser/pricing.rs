@@ -4,7 +4,7 @@
 use super::cancelled;
 use super::form_state::{RejectedForm, form_state};
 use super::pricing_forms::{audience_name, code_fields, parse_code, parse_type, tax_fields, type_fields};
-use super::run_page::{dearer_types, next_path, price_bands};
+use super::run_page::{dearer_types, price_bands};
 use super::timetable::{Question, ask_before_saving};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
@@ -12,6 +12,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
+use crate::pages::shared::next_path::next_path;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};

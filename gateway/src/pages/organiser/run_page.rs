@@ -10,7 +10,7 @@ use crate::pages::shared::visit::{FrameSettings, Visit};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_engine::{ShowtimeId, TicketType};
+use vestibule_engine::TicketType;
 use vestibule_web::PageView;
 use vestibule_web::views::{Forms, PriceBand, Show};
 
@@ -22,15 +22,6 @@ pub(super) fn form_values(
 ) -> Forms {
     let (values, wrong) = submitted.map_or((saved, FieldErrors::new()), |(form, wrong)| (form.to_resend(), wrong));
     Forms { values: values.into_iter().collect(), wrong, done: done.map(str::to_owned), ..Forms::default() }
-}
-
-/// Where a saved form leads: back to its page or, if it should apply to other dates, to the preview of these settings.
-pub(in crate::pages) fn next_path(id: ShowtimeId, form: &Form, back: &str, settings: &[String]) -> String {
-    if form.text("all").is_empty() {
-        return format!("/organiser/showtimes/{id}/{back}");
-    }
-    let query = form_urlencoded::Serializer::new(String::new()).append_pair("settings", &settings.join("\n")).finish();
-    format!("/organiser/showtimes/{id}/dates?done=this-date&{query}")
 }
 
 /// The names of the ticket types that cost more than the full price of a band.

@@ -2,7 +2,6 @@
 
 use super::fields::PlannerErrors;
 use super::form_state::{RejectedForm, form_state};
-use super::run_page::next_path;
 use super::sale_form::{SaleEdits, SaleForm, errors_of_refusal};
 use super::timetable::{Question, ask_before_saving};
 use super::{return_terms, transfer_terms};
@@ -14,6 +13,7 @@ use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader, RefusedField};
 use crate::pages::shared::local_time::VenueTimeZone;
+use crate::pages::shared::next_path::next_path;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};

@@ -6,7 +6,7 @@
 //! - View models: `view_models`, `showtime_context`, `about` (event and seller), `sale_schedule`, `entry_requirements`,
 //!   `position`, `tour`, `pager`, `pass_rows`, `pass_terms` and `receipt_views`.
 //! - Parts of every page: `queue_banner` for buyers, and `performance_nav` for staff.
-//! - Others: `local_time` (the venue's time zone), `saved_buyer`, `join_receipt` and `email_frame`.
+//! - Others: `local_time` (the venue's time zone), `next_path`, `saved_buyer`, `join_receipt` and `email_frame`.
 
 pub(super) mod about;
 pub(super) mod address_form;
@@ -19,6 +19,7 @@ pub(super) mod html;
 pub(super) mod invoice_form;
 pub(super) mod join_receipt;
 pub(super) mod local_time;
+pub(super) mod next_path;
 pub(super) mod pager;
 pub(super) mod pass_rows;
 pub(super) mod pass_terms;

@@ -4,6 +4,7 @@ mod branding;
 mod browse;
 pub(super) mod events;
 pub(super) mod listed_prices;
+pub(super) mod payee;
 pub(super) mod profiles;
 mod service;
 pub(super) mod venues;

@@ -3,13 +3,10 @@
 use super::service::PaymentService;
 use crate::cache::Showtime;
 use crate::common::error::ServiceError;
+use crate::services::catalogue::payee::payee_from_profile;
 use crate::services::sales::transfer_deadlines::{LEAD_TIME_MIN, transfer_deadline};
 use vestibule_engine::{ProfileOf, Timestamp};
 use vestibule_payments::bank::payee::Payee;
-
-pub(in crate::services) fn payee_from_profile(text: impl Fn(&str) -> Option<String>) -> Option<Payee> {
-    Some(Payee { holder: text("accountHolder")?, iban: text("iban")?, bic: text("bic").unwrap_or_default() })
-}
 
 impl PaymentService {
     /// The payment deadline of a bank transfer chosen now, or `None` if bank transfer is not offered.

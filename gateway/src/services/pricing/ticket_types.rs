@@ -9,8 +9,8 @@ use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_engine::{
-    GetPricingOptions, Money, Patch, Refusal, RequestId, SettingValue, ShowtimeChange, ShowtimeId, TaxRate, TicketType,
-    TicketTypeId, TypeSettings,
+    GetPricingOptions, Money, Patch, Refusal, RequestId, SettingValue, SettingsChange, ShowtimeChange, ShowtimeId,
+    TaxRate, TicketType, TicketTypeId, TypeSettings,
 };
 
 /// How often a change of one type is sent while other types keep changing.
@@ -90,7 +90,7 @@ impl PricingService {
             }
             resolve_settings(&showtime, &TicketTypeSpec::list(&after, &showtime.layout.map, showtime.info.currency))?;
             let patch = Patch::new([SettingValue::Types(after.clone())]).unless_changed_since(&before);
-            match self.ctx.patch_settings(id, RequestId(self.ctx.ids.draw()), patch).await {
+            match self.ctx.change_settings(id, RequestId(self.ctx.ids.draw()), SettingsChange::Showtime(patch)).await {
                 Err(ServiceError::Refused { refusal: Refusal::EditConflict, .. }) => continue,
                 written => written?,
             };

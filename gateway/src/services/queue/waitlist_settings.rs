@@ -3,13 +3,13 @@
 use super::service::{QueueService, WaitlistAvailability};
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
-use crate::services::sales::settings_patch::is_edit_conflict;
+use crate::common::optimistic::is_edit_conflict;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DEFAULT_WAITLIST_TERMS, GetWaitlistStatus, Patch, RequestId, SettingValue, ShowtimeId, ShowtimeSettings,
-    WaitlistStatus, WaitlistTerms,
+    DEFAULT_WAITLIST_TERMS, GetWaitlistStatus, Patch, RequestId, SettingValue, SettingsChange, ShowtimeId,
+    ShowtimeSettings, WaitlistStatus, WaitlistTerms,
 };
 
 /// A waitlist as its organiser sees it.
@@ -44,7 +44,7 @@ impl QueueService {
             values: vec![SettingValue::OfferTtl(Some(DEFAULT_WAITLIST_TERMS.offer_ttl))],
             expected: vec![SettingValue::OfferTtl(None)],
         };
-        match self.ctx.patch_settings(id, RequestId(self.ctx.ids.draw()), patch).await {
+        match self.ctx.change_settings(id, RequestId(self.ctx.ids.draw()), SettingsChange::Showtime(patch)).await {
             Err(error) if !is_edit_conflict(&error) => Err(error),
             _ => Ok(()),
         }

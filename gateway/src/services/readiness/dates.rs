@@ -1,11 +1,11 @@
 //! Checks many dates for one page. The dashboard reloads every second and an event can have hundreds of dates, so
 //! results are cached, and a date that cannot be checked in time is reported as unchecked.
 
+use super::results::{Checked, EventReadiness};
 use super::service::ReadinessService;
 use super::warning::Warning;
 use crate::cache::Showtime;
 use crate::common::error::ServiceError;
-use crate::common::ttl_cache::TtlCache;
 use futures::FutureExt;
 use futures::stream::{self, StreamExt};
 use parking_lot::Mutex;
@@ -15,58 +15,12 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout};
 use vestibule_engine::{GroupId, OrganisationId, ShowtimeId};
 
-/// A change through another gateway shows after this long at the latest.
-const TTL: Duration = Duration::from_secs(15);
-const CAPACITY: usize = 8_192;
 /// How long a page waits for its dates, and then for their rounds.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 const CONCURRENT_GROUPS: usize = 8;
 const CONCURRENT_PER_GROUP: usize = 4;
 
 type Results = BTreeMap<ShowtimeId, Arc<Checked>>;
-
-/// The result for the settings of one date or round.
-pub(super) struct Checked {
-    pub(super) warnings: Vec<Warning>,
-    /// In a tour: the rounds that have not closed and, for a round, the dates.
-    pub(super) related: Vec<ShowtimeId>,
-    /// When the check began.
-    pub(super) read_at: Instant,
-}
-
-/// The readiness of a sale, and of the other upcoming dates of its event.
-#[derive(Default)]
-pub(crate) struct EventReadiness {
-    /// The current warnings of a draft, a date with its rounds, or a round with its tour.
-    pub(crate) own: Vec<Warning>,
-    /// The other dates that have further warnings, earliest first.
-    pub(crate) others: Vec<(ShowtimeId, Vec<Warning>)>,
-    pub(crate) unchecked: Vec<ShowtimeId>,
-}
-
-pub(in crate::services) struct ResultCache {
-    results: TtlCache<ShowtimeId, Arc<Checked>>,
-    changed_at: TtlCache<OrganisationId, Instant>,
-}
-
-impl Default for ResultCache {
-    fn default() -> Self {
-        Self { results: TtlCache::with_ttl(CAPACITY, TTL), changed_at: TtlCache::with_ttl(CAPACITY, TTL) }
-    }
-}
-
-impl ResultCache {
-    pub(super) fn insert(&self, id: ShowtimeId, checked: Checked) -> Arc<Checked> {
-        let checked = Arc::new(checked);
-        self.results.put(id, Arc::clone(&checked));
-        checked
-    }
-
-    fn get(&self, organisation: OrganisationId, id: ShowtimeId) -> Option<Arc<Checked>> {
-        let changed_at = self.changed_at.get_stale(&organisation);
-        self.results.get_fresh(&id).filter(|it| changed_at.is_none_or(|at| at < it.read_at))
-    }
-}
 
 impl ReadinessService {
     /// Outdates an organisation's cached results, because its staff have changed something.

@@ -4,6 +4,7 @@
 //! cost, and `watcher` checks all upcoming sales for the metric and for `ctl status`.
 
 mod dates;
+mod results;
 mod rules;
 mod service;
 pub(super) mod warning;

@@ -1,6 +1,6 @@
 //! Reads the facts of a draft, a date or a round.
 
-use super::dates::{Checked, EventReadiness, ResultCache};
+use super::results::{Checked, EventReadiness, ResultCache};
 use super::rules::{DateFacts, QueueFacts, SiteFacts, check_date, check_queue};
 use super::warning::{Risk, Warning};
 use crate::cache::{Showtime, Status};

@@ -16,8 +16,8 @@ use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, GetPricingOptions, GetTaxGaps, InGroup, Job, Millis,
-    OrganisationId, Patch, PutSetting, Secret, SettingValue, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
-    TaxGapFilter, TaxRate, TaxTerms,
+    OrganisationId, Patch, PutSetting, Secret, SettingValue, SettingsChange, ShowtimeChange, ShowtimeId,
+    ShowtimeRecord, ShowtimeState, TaxGapFilter, TaxRate, TaxTerms,
 };
 
 /// How long after its start a showtime still gets new terms. The counter sells during shows, which may last for days.
@@ -194,7 +194,7 @@ impl ReceiptService {
         let [before, after] = [before.tax_rate, after.tax_rate]
             .map(|it| it.map(|it| TaxPercent::from(it).to_string()).unwrap_or_default());
         audit_notes::change("tax-rate", before, after);
-        self.ctx.patch_settings(id, key.request_id(&*self.ctx.ids, caller.user), patch).await
+        self.ctx.change_settings(id, key.request_id(&*self.ctx.ids, caller.user), SettingsChange::Showtime(patch)).await
     }
 }
 

@@ -1,6 +1,5 @@
 //! Reads all settings of one date, with its promo codes and holds, uncached. The showtime need not be active yet.
 
-use super::inheritance::plain_types;
 use super::timetable::Timetable;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, no_such_showtime};
@@ -16,7 +15,7 @@ use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{
     Currency, ENDED_BLOCK_REASON, GetBlocks, GetPromoCodes, GetSchedule, GetSeats, GetShowtimeRecord,
     GetShowtimeSettings, GetSuccession, OCCUPIED_BLOCK_REASON, PLAN_BLOCK_REASON, PromoCodeView, SeatId, SeatsView,
-    SettingsView, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeSettings, TicketType, Timestamp,
+    SettingsView, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeSettings, TicketType, Timestamp, TypeSettings,
 };
 
 /// How many dates are read or changed concurrently.
@@ -100,4 +99,9 @@ impl DateSettings {
             ..current
         })?)
     }
+}
+
+/// The types without their limits.
+pub(super) fn plain_types(all: &[TypeSettings]) -> Vec<TicketType> {
+    all.iter().map(|it| it.ticket_type.clone()).collect()
 }

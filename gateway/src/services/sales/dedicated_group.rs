@@ -68,24 +68,13 @@ impl SalesService {
             || showtime.starts_at() <= self.ctx.clock.now()
         {
             Some(RelocationBlocker::NotSelling)
-        } else if self.depends_on_former_sales(showtime.id()).await? {
+        } else if depends_on_former_sales(self, showtime.id()).await? {
             Some(RelocationBlocker::HasFormerSales)
         } else {
             self.ctx.cache.evict_layout(showtime.info.venue);
             let version = self.ctx.cache.layout(showtime.info.venue).await?.seat_map_version;
             (version != showtime.info.seat_map_version).then_some(RelocationBlocker::PlanChanged)
         })
-    }
-
-    /// Whether a sale that this one replaced, in the same group, has tickets or personal access codes.
-    async fn depends_on_former_sales(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
-        for old in self.ctx.list_replaced_showtimes(id).await?.iter().filter(|old| old.group() == id.group()) {
-            let view = self.ctx.read_settings(old.id()).await?;
-            if view.access_codes > 0 || view.availability.iter().any(|counts| counts.held + counts.sold > 0) {
-                return Ok(true);
-            }
-        }
-        Ok(false)
     }
 
     /// Reserves or releases a dedicated group for a showtime.
@@ -113,4 +102,15 @@ impl SalesService {
             Err(refusal) => Err(ServiceError::refused(refusal, None, false)),
         }
     }
+}
+
+/// Whether a sale that this one replaced, in the same group, has tickets or personal access codes.
+async fn depends_on_former_sales(sales: &SalesService, id: ShowtimeId) -> Result<bool, ServiceError> {
+    for old in sales.ctx.list_replaced_showtimes(id).await?.iter().filter(|old| old.group() == id.group()) {
+        let view = sales.ctx.read_settings(old.id()).await?;
+        if view.access_codes > 0 || view.availability.iter().any(|counts| counts.held + counts.sold > 0) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }

@@ -1,7 +1,7 @@
 //! The list of what a copy or a replacement does not keep. It keeps everything else, and the review step shows this list.
 
 use super::date_settings::DateSettings;
-use super::inheritance::{Origin, Target};
+use super::origin::{Origin, Target};
 use crate::services::pricing::promo_codes::for_other_types;
 use vestibule_engine::{PromoCode, PromoEffect, SettingValue};
 

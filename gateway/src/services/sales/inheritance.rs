@@ -3,62 +3,21 @@
 //! The job that creates the performance and the review step both call [`Inherited::new`], which is pure. A setting that is
 //! added to [`ShowtimeSettings`] is kept without a change here, unless it has a time or names a price band.
 
-use super::date_settings::DateSettings;
+use super::date_settings::{DateSettings, plain_types};
 use super::exclusions::Exclusion;
+use super::origin::{Origin, Target};
 use super::timetable::{Move, PromoEnd, Timetable};
 use crate::services::context::jobs::SaleShift;
 use crate::services::pricing::promo_codes::{for_other_types, limits_for_other_types};
 use crate::services::pricing::ticket_types::find_by_name;
-use jiff::tz::TimeZone;
-use std::collections::BTreeMap;
 use vestibule_engine::{
-    CategoryId, Currency, Level, Millis, Money, PHASES_MAX, Patchable, PromoCode, PromoEffect, PromoLimits,
-    SEATS_PER_HOLD_MAX, Sale, SalePhase, SeatMap, SettingValue, ShowtimeId, ShowtimeSettings, TICKET_TYPES_MAX,
-    TicketType, TicketTypeId, Timestamp, TypeSettings, VenueId,
+    CategoryId, Currency, Level, Millis, PHASES_MAX, Patchable, PromoCode, PromoEffect, PromoLimits,
+    SEATS_PER_HOLD_MAX, Sale, SalePhase, SettingValue, ShowtimeSettings, TICKET_TYPES_MAX, TicketTypeId, Timestamp,
+    TypeSettings,
 };
 
 /// Sales from this level on record their past phases, their ended promo codes, and that their limit per address is off by choice.
 const RECORDED_FROM: Level = 7;
-
-/// What the source is to the new performance.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Origin {
-    /// It was copied. A job from before 0.7.0 has no shift, and gets the sale as it is now.
-    Original(Option<SaleShift>),
-    Replaced,
-    /// It is replaced by its own copy, whose draft began with its first prices and limits.
-    ReplacedOriginal,
-}
-
-impl Origin {
-    pub(super) fn of_replaced(id: ShowtimeId, original: Option<ShowtimeId>) -> Self {
-        if original == Some(id) { Self::ReplacedOriginal } else { Self::Replaced }
-    }
-
-    pub(super) const fn is_replaced(self) -> bool {
-        matches!(self, Self::Replaced | Self::ReplacedOriginal)
-    }
-}
-
-/// What the draft or the request has chosen for a new performance.
-pub(super) struct Target<'a> {
-    /// The venue, and the version of its seating plan.
-    pub(super) plan: (VenueId, u32),
-    pub(super) map: &'a SeatMap,
-    pub(super) zone: &'a TimeZone,
-    pub(super) starts_at: Timestamp,
-    pub(super) sale: &'a Sale,
-    /// By category. A draft's may be incomplete.
-    pub(super) prices: BTreeMap<CategoryId, Money>,
-    pub(super) types: &'a [TicketType],
-    pub(super) is_in_tour: bool,
-}
-
-impl Target<'_> {
-    pub(super) fn currency(&self) -> Option<Currency> {
-        self.prices.values().next().map(|price| price.currency)
-    }
-}
 
 /// Whether a performance gets this setting when it is created. A copy's draft and a replacement's request begin with the
 /// source's value, so that the organiser can change it first. Standing areas come with the inherited seats.
@@ -234,11 +193,6 @@ pub(super) fn add_replaced_types(
             own.push(it.clone());
         }
     }
-}
-
-/// The types without their limits.
-pub(super) fn plain_types(all: &[TypeSettings]) -> Vec<TicketType> {
-    all.iter().map(|it| it.ticket_type.clone()).collect()
 }
 
 impl DateSettings {

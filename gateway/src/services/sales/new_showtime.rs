@@ -1,8 +1,9 @@
 //! The job of a publication: creates each showtime in its shard, applies all its settings, and activates it.
 
 use super::copy_settings::apply_setting_changes;
-use super::date_settings::DateSettings;
-use super::inheritance::{Inherited, InheritedCode, Origin, Target, add_replaced_types, plain_types};
+use super::date_settings::{DateSettings, plain_types};
+use super::inheritance::{Inherited, InheritedCode, add_replaced_types};
+use super::origin::{Origin, Target};
 use super::transfer_deadlines::default_transfer_terms;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime};

@@ -1,11 +1,11 @@
 //! Queue control, sale updates and lookups for an organiser's own showtimes.
 
 use super::service::SalesService;
-use super::settings_patch::is_edit_conflict;
 use crate::cache::Status;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::optimistic::is_edit_conflict;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_engine::{
@@ -53,7 +53,7 @@ impl SalesService {
         action: QueueControl,
     ) -> Result<WriteResult<Status>, ServiceError> {
         audit_notes::action(action.audit_name());
-        let command = self.queue_control_command(id, action).await?;
+        let command = queue_control_command(self, id, action).await?;
         let (organiser, showtime) = self.ctx.get_own_queue(caller, id).await?;
         if matches!(command, ShardCommand::OpenQueue(_) | ShardCommand::AwaitOpening(_)) {
             self.check_not_replaced(id).await?;
@@ -81,24 +81,6 @@ impl SalesService {
             status = showtime.status_now().await?;
         }
         Ok(WriteResult { value: status, replayed, index })
-    }
-
-    async fn queue_control_command(
-        &self,
-        showtime: ShowtimeId,
-        action: QueueControl,
-    ) -> Result<ShardCommand, ServiceError> {
-        Ok(match action {
-            QueueControl::Open => ShardCommand::OpenQueue(OpenQueue { showtime }),
-            QueueControl::Pause => ShardCommand::PauseQueue(PauseQueue { showtime }),
-            QueueControl::Resume => ShardCommand::ResumeQueue(ResumeQueue { showtime }),
-            QueueControl::Close => ShardCommand::CloseQueue(CloseQueue { showtime }),
-            QueueControl::Wait => ShardCommand::AwaitOpening(AwaitOpening { showtime }),
-            QueueControl::Beacon { round, randomness } => {
-                let randomness = self.queue.verify_beacon(showtime, round, randomness).await?;
-                ShardCommand::RecordBeacon(RecordBeacon { showtime, round, randomness })
-            }
-        })
     }
 
     /// Moves a draw's announced opening to now. The status and the proof then disclose the original time.
@@ -157,4 +139,22 @@ fn unless_overtaken<T>(written: Result<T, ServiceError>) -> Result<(), ServiceEr
         Err(error) if !is_edit_conflict(&error) => Err(error),
         _ => Ok(()),
     }
+}
+
+async fn queue_control_command(
+    sales: &SalesService,
+    showtime: ShowtimeId,
+    action: QueueControl,
+) -> Result<ShardCommand, ServiceError> {
+    Ok(match action {
+        QueueControl::Open => ShardCommand::OpenQueue(OpenQueue { showtime }),
+        QueueControl::Pause => ShardCommand::PauseQueue(PauseQueue { showtime }),
+        QueueControl::Resume => ShardCommand::ResumeQueue(ResumeQueue { showtime }),
+        QueueControl::Close => ShardCommand::CloseQueue(CloseQueue { showtime }),
+        QueueControl::Wait => ShardCommand::AwaitOpening(AwaitOpening { showtime }),
+        QueueControl::Beacon { round, randomness } => {
+            let randomness = sales.queue.verify_beacon(showtime, round, randomness).await?;
+            ShardCommand::RecordBeacon(RecordBeacon { showtime, round, randomness })
+        }
+    })
 }

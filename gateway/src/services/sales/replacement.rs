@@ -121,54 +121,48 @@ impl SalesService {
         }
         // On a retry, the sales have been replaced already.
         if replaced.all().all(|it| it.record.state != ShowtimeState::Archived) {
-            self.check_nothing_is_lost(caller, &replaced, placement).await?;
+            check_nothing_is_lost(self, caller, &replaced, placement).await?;
         }
         Ok(replaced)
     }
+}
 
-    async fn check_nothing_is_lost(
-        &self,
-        caller: Caller,
-        replaced: &ReplacedSales,
-        placement: &Placement,
-    ) -> Result<(), ServiceError> {
-        let refuse =
-            |old: &DateSettings, reason| Err(out_of_bounds("replaces", format!("{} {reason}", old.record.showtime)));
-        let is_plain = |it: &&DateSettings| it.record.showtime.tour().is_none();
-        let needs_codes =
-            |it: &&DateSettings| it.view.access_codes > 0 || it.has_access_codes() && !placement.has_shared_code;
-        for sales in replaced.0.values() {
-            let mut with_codes = sales.iter().filter(is_plain).filter(needs_codes);
-            let Some(old) = with_codes.next() else { continue };
-            if placement.is_new_tour || placement.existing_tour.is_some() {
-                return refuse(old, "has access codes, which a tour cannot take over: give the new sale its own queue");
-            }
-            if let Some(other) = with_codes.next() {
-                return refuse(
-                    other,
-                    "has access codes, like another replaced sale: only one sale's codes can be kept",
-                );
-            }
-            if placement.is_hot
-                && !self.ctx.level.supports(Feature::SettingsPatches).await?
-                && self.get_dedicated_group(caller, old.record.showtime).await?.until.is_none()
-            {
-                return refuse(
-                    old,
-                    "has access codes, which a dedicated group would lose until the upgrade is finalised",
-                );
-            }
+async fn check_nothing_is_lost(
+    sales: &SalesService,
+    caller: Caller,
+    replaced: &ReplacedSales,
+    placement: &Placement,
+) -> Result<(), ServiceError> {
+    let refuse =
+        |old: &DateSettings, reason| Err(out_of_bounds("replaces", format!("{} {reason}", old.record.showtime)));
+    let is_plain = |it: &&DateSettings| it.record.showtime.tour().is_none();
+    let needs_codes =
+        |it: &&DateSettings| it.view.access_codes > 0 || it.has_access_codes() && !placement.has_shared_code;
+    for of_date in replaced.0.values() {
+        let mut with_codes = of_date.iter().filter(is_plain).filter(needs_codes);
+        let Some(old) = with_codes.next() else { continue };
+        if placement.is_new_tour || placement.existing_tour.is_some() {
+            return refuse(old, "has access codes, which a tour cannot take over: give the new sale its own queue");
         }
-        let first_group = replaced.all().next().map(|it| it.record.showtime.group());
-        let tour_group = if placement.is_new_tour { first_group } else { placement.existing_tour.map(TourId::group) };
-        let is_elsewhere = |it: &DateSettings| tour_group.is_some_and(|group| group != it.record.showtime.group());
-        let is_split = replaced.all().any(is_elsewhere);
-        let has_tickets = |it: &&DateSettings| it.view.availability.iter().any(|counts| counts.held + counts.sold > 0);
-        match replaced.all().filter(|it| is_elsewhere(it) || placement.is_new_tour && is_split).find(has_tickets) {
-            Some(old) => {
-                refuse(old, "has tickets, which the tour's limits could not count: give the new sale its own queue")
-            }
-            None => Ok(()),
+        if let Some(other) = with_codes.next() {
+            return refuse(other, "has access codes, like another replaced sale: only one sale's codes can be kept");
         }
+        if placement.is_hot
+            && !sales.ctx.level.supports(Feature::SettingsPatches).await?
+            && sales.get_dedicated_group(caller, old.record.showtime).await?.until.is_none()
+        {
+            return refuse(old, "has access codes, which a dedicated group would lose until the upgrade is finalised");
+        }
+    }
+    let first_group = replaced.all().next().map(|it| it.record.showtime.group());
+    let tour_group = if placement.is_new_tour { first_group } else { placement.existing_tour.map(TourId::group) };
+    let is_elsewhere = |it: &DateSettings| tour_group.is_some_and(|group| group != it.record.showtime.group());
+    let is_split = replaced.all().any(is_elsewhere);
+    let has_tickets = |it: &&DateSettings| it.view.availability.iter().any(|counts| counts.held + counts.sold > 0);
+    match replaced.all().filter(|it| is_elsewhere(it) || placement.is_new_tour && is_split).find(has_tickets) {
+        Some(old) => {
+            refuse(old, "has tickets, which the tour's limits could not count: give the new sale its own queue")
+        }
+        None => Ok(()),
     }
 }

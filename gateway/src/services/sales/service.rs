@@ -2,13 +2,12 @@
 
 use super::new_showtime::Provisioner;
 use super::transfer_deadlines::Deadlines;
-use super::versions::CachedSettings;
 use crate::common::ttl_cache::TtlCache;
 use crate::services::context::Context;
 use crate::services::pricing::PricingService;
 use crate::services::queue::QueueService;
 use std::sync::Arc;
-use vestibule_engine::ShowtimeId;
+use vestibule_engine::{SettingsView, ShowtimeId, ShowtimeView};
 
 /// Preparing, publishing and changing sales.
 pub(crate) struct SalesService {
@@ -18,6 +17,13 @@ pub(crate) struct SalesService {
     pub(super) provisioner: Provisioner,
     pub(super) deadlines: Deadlines,
     pub(super) public_settings: TtlCache<ShowtimeId, CachedSettings>,
+}
+
+/// Settings for the public. They are used only with the cached status for which they were read, so they are never older.
+#[derive(Clone)]
+pub(super) struct CachedSettings {
+    pub(super) status: Arc<ShowtimeView>,
+    pub(super) view: Arc<SettingsView>,
 }
 
 impl SalesService {

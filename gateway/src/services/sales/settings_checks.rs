@@ -10,7 +10,7 @@ use crate::cache::Showtime;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::{check_lines, check_name};
-use crate::services::payments::transfer_terms::payee_from_profile;
+use crate::services::catalogue::payee::payee_from_profile;
 use vestibule_api::convert::time::time_text;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{

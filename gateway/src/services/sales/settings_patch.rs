@@ -9,13 +9,14 @@ use crate::cache::Showtime;
 use crate::common::effects;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::{IdempotencyKey, step};
+use crate::common::optimistic::is_edit_conflict;
 use crate::services::context::Context;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use futures::FutureExt;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    GetShowtimeRecord, GetSuccession, KeepGroup, PassTerms, Patch, Patchable, Refusal, RequestId, SettingValue,
+    GetShowtimeRecord, GetSuccession, KeepGroup, PassTerms, Patch, Patchable, RequestId, SettingValue, SettingsChange,
     SettingsView, ShowtimeChange, ShowtimeId, ShowtimeSettings,
 };
 
@@ -27,10 +28,6 @@ type Written = Result<WriteResult<Box<SettingsView>>, ServiceError>;
 
 /// Builds a patch from the settings that were just read. It lists what it has relied on as `expected`.
 type BuildPatch<'a> = dyn Fn(&ShowtimeSettings) -> Result<Patch<SettingValue>, ServiceError> + Sync + 'a;
-
-pub(in crate::services) const fn is_edit_conflict(error: &ServiceError) -> bool {
-    matches!(error, ServiceError::Refused { refusal: Refusal::EditConflict, .. })
-}
 
 impl SalesService {
     /// The settings of a sale of the caller's organisation, uncached.
@@ -111,7 +108,7 @@ async fn write(
     if sets_pass_terms {
         store_start(ctx, id).await?;
     }
-    let written = ctx.patch_settings(id, request, patch).await?;
+    let written = ctx.change_settings(id, request, SettingsChange::Showtime(patch)).await?;
 
     let view = ctx.read_settings(id).await?;
     let stored = &view.settings;
@@ -192,7 +189,7 @@ async fn relax_replaced_sales(ctx: &Context, id: ShowtimeId, terms: PassTerms) -
                 SettingValue::CodeHours(code_hours),
                 SettingValue::ChecksNames(checks_names),
             ]);
-            ctx.patch_settings(replaced, RequestId(ctx.ids.draw()), patch).await?;
+            ctx.change_settings(replaced, RequestId(ctx.ids.draw()), SettingsChange::Showtime(patch)).await?;
         }
     }
     Ok(())

@@ -1,10 +1,11 @@
 //! What a change would do to a timetable: the times before and after, and those that no longer fit.
 
 use super::copied_times::Anchors;
-use super::date_settings::DateSettings;
+use super::date_settings::{DateSettings, plain_types};
 use super::draft_outline::Outline;
 use super::exclusions::Exclusion;
-use super::inheritance::{Inherited, Origin, Target, add_replaced_types, plain_types};
+use super::inheritance::{Inherited, add_replaced_types};
+use super::origin::{Origin, Target};
 use super::runs::RunService;
 use super::timetable::{Conflict, Misfit, Move, PromoEnd, Slot, Timetable};
 use crate::common::error::ServiceError;

@@ -5,13 +5,13 @@
 //! and the group that makes a change checks in the same log entry that its part is unchanged.
 
 use super::precondition::version_of;
-use super::service::SalesService;
+use super::service::{CachedSettings, SalesService};
 use crate::cache::{Showtime, Status};
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{SettingsView, ShowtimeId, ShowtimeSchedule, ShowtimeTerms, ShowtimeView};
+use vestibule_engine::{SettingsView, ShowtimeId, ShowtimeSchedule, ShowtimeTerms};
 
 /// The parts of a published showtime that can change.
 pub(crate) struct SaleSnapshot {
@@ -19,13 +19,6 @@ pub(crate) struct SaleSnapshot {
     pub(crate) schedule: Arc<ShowtimeSchedule>,
     pub(crate) terms: Arc<ShowtimeTerms>,
     pub(crate) view: Arc<SettingsView>,
-}
-
-/// Settings for the public. They are used only with the cached status for which they were read, so they are never older.
-#[derive(Clone)]
-pub(super) struct CachedSettings {
-    status: Arc<ShowtimeView>,
-    view: Arc<SettingsView>,
 }
 
 impl SaleSnapshot {

@@ -95,7 +95,9 @@ async fn different_fields_both_hold_and_the_same_field_conflicts() {
         ("limits", ("seats", "2"), "3", ("any-address", "1")),
     ] {
         let wizard = Wizard::open().await;
-        let [mut ann, mut bob, mut cat] = [wizard.tab(step).await, wizard.tab(step).await, wizard.tab(step).await];
+        let mut ann = wizard.tab(step).await;
+        let mut bob = wizard.tab(step).await;
+        let mut cat = wizard.tab(step).await;
         assert_eq!([save(&mut ann, &[theirs]).await, save(&mut bob, &[mine]).await], [200; 2], "{step}");
         assert_eq!(save(&mut cat, &[(theirs.0, rival)]).await, 412, "{step}");
         assert_eq!([shown(&cat, theirs.0), shown(&cat, mine.0)], [rival, mine.1]);
@@ -108,7 +110,8 @@ async fn different_fields_both_hold_and_the_same_field_conflicts() {
 #[tokio::test(start_paused = true)]
 async fn conflict_keeps_the_typed_ticket_type() {
     let wizard = Wizard::open().await;
-    let [mut ann, mut bob] = [wizard.tab("prices").await, wizard.tab("prices").await];
+    let mut ann = wizard.tab("prices").await;
+    let mut bob = wizard.tab("prices").await;
     assert_eq!(save(&mut ann, &[("type-0", "Child"), ("type-0-price-0", "20")]).await, 200);
     assert_eq!(save(&mut bob, &[("type-0", "Senior"), ("type-0-price-0", "44")]).await, 412);
     assert_eq!([shown(&bob, "type-0"), shown(&bob, "type-0-price-0")], ["Senior", "44"]);
@@ -119,7 +122,8 @@ async fn conflict_keeps_the_typed_ticket_type() {
 #[tokio::test(start_paused = true)]
 async fn conflict_offers_the_venue_that_was_just_made() {
     let wizard = Wizard::open().await;
-    let [mut ann, mut bob] = [wizard.tab("house").await, wizard.tab("house").await];
+    let mut ann = wizard.tab("house").await;
+    let mut bob = wizard.tab("house").await;
     let hall = |name| [("house", "made"), ("seats", "20"), ("name", name), ("zone", "Europe/Dublin")];
     assert_eq!([save(&mut ann, &hall("Studio")).await, save(&mut bob, &hall("Barn")).await], [200, 412]);
     let theirs = wizard.read("").await["venueId"].take();
@@ -133,7 +137,8 @@ async fn conflict_offers_the_venue_that_was_just_made() {
 async fn suggested_opening_yields_to_a_saved_one() {
     let wizard = Wizard::open().await;
     wizard.change(json!({"sale": {"opensAt": null}})).await;
-    let [mut ann, mut bob] = [wizard.tab("schedule").await, wizard.tab("schedule").await];
+    let mut ann = wizard.tab("schedule").await;
+    let mut bob = wizard.tab("schedule").await;
     assert_eq!(save(&mut ann, &[("opens", "2026-12-05T12:00")]).await, 200);
     assert_eq!(save(&mut bob, &[("method", "draw")]).await, 200);
     assert_eq!(wizard.read("/sale").await["opensAt"], "2026-12-05T12:00:00Z");
@@ -161,7 +166,8 @@ async fn price_stays_with_its_band_and_currency() {
 #[tokio::test(start_paused = true)]
 async fn simultaneous_saves_are_merged() {
     let wizard = Wizard::open().await;
-    let [mut ann, mut bob] = [wizard.tab("limits").await, wizard.tab("prices").await];
+    let mut ann = wizard.tab("limits").await;
+    let mut bob = wizard.tab("prices").await;
     *wizard.it.world.cluster.latency.lock() = Duration::from_millis(50);
     let sale = format!("PATCH /showtimes/{}/sale", wizard.id);
     let (first, second, (), _) = futures::join!(
