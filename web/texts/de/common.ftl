@@ -123,6 +123,7 @@ notice-short_of_memory = Wir können das gerade nicht speichern.
 notice-short_of_memory-next = Das System ist ausgelastet; laufende Verkäufe sind nicht betroffen. Bitte versuchen Sie es später noch einmal.
 
 edit-conflict = Jemand anderes hat hier inzwischen etwas geändert
-edit-conflict-next = Ihre Eingaben sind noch da, und nichts wurde überschrieben. Prüfen Sie die Seite und speichern Sie erneut.
+edit-conflict-next = Ihre Eingaben sind noch da, und nichts wurde überschrieben. Wenn Sie erneut speichern, gelten stattdessen Ihre Eingaben.
+edit-conflict-saved = Gespeichert ist jetzt:
 edit-conflict-on = ein
 edit-conflict-off = aus

@@ -249,6 +249,7 @@ times-save = Änderungen speichern
 times-save-anyway = Trotzdem speichern
 times-promo = Aktionscode „{ $name }“ endet
 inherit-copy = Neben Ihren Angaben hier behält dieser Termin alle Einstellungen des Originals, außer:
+inherit-unless-replacing = Das gilt, wenn Sie beide Vorstellungen behalten. Was ein Ersatz übernimmt, steht in der Frage unten.
 inherit-replacement = Neben Ihren Angaben hier behält der neue Verkauf alle ihre Einstellungen, außer:
 inherit-not-issued-codes = Persönliche Zugangscodes und die Codes für gesperrte Plätze. Erstellen Sie nach dem Veröffentlichen neue.
 inherit-not-uses = Die Nutzung von Codes und Kontingenten. Sie beginnt bei null.

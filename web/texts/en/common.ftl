@@ -123,6 +123,7 @@ notice-short_of_memory = We can’t save this right now.
 notice-short_of_memory-next = The system is at capacity, but current sales aren’t affected. Please try again later.
 
 edit-conflict = Someone else has changed this since you opened the page
-edit-conflict-next = Your entries are still here, and nothing was overwritten. Check the page, then save again.
+edit-conflict-next = Your entries are still here, and nothing was overwritten. If you save again, they replace the other change.
+edit-conflict-saved = This is saved now:
 edit-conflict-on = on
 edit-conflict-off = off

@@ -249,6 +249,7 @@ times-save = Save changes
 times-save-anyway = Save anyway
 times-promo = Promo code “{ $name }” ends
 inherit-copy = Besides what you chose here, this date keeps all settings of the original, except:
+inherit-unless-replacing = This applies if you keep both performances. The question below says what a replacement keeps.
 inherit-replacement = Besides what you chose here, the new sale keeps all its settings, except:
 inherit-not-issued-codes = Personal access codes and the codes for held seats. Create new ones after publishing.
 inherit-not-uses = Uses of codes and quotas, which start at zero.

@@ -171,10 +171,23 @@ fn price_range(prices: &[vestibule_engine::Money]) -> Option<PriceRange> {
     Some(PriceRange { low: money(*lowest), high: money(*highest) })
 }
 
+/// The event of the sale that has replaced this event's last date, if it has no other left.
+async fn replacing_event(app: &AppState, event: &CachedEvent) -> Result<Option<EventId>, Problem> {
+    let (None, Some(last)) = (event.on_offer().next(), event.showtimes.last()) else { return Ok(None) };
+    let sale = app.inventory.sale_for_code(last.showtime).await?;
+    if sale == last.showtime {
+        return Ok(None);
+    }
+    Ok(Some(app.ctx.cache.showtime(sale).await?.info.event).filter(|id| *id != last.event))
+}
+
 /// `GET /events/{event}`
 pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let cached_event = app.ctx.cached_event(id).await?;
+    if let Some(event) = Box::pin(replacing_event(&app, &cached_event)).await? {
+        return visit.redirect(&format!("/events/{event}"), None, None);
+    }
     let now = app.ctx.clock.now();
     let mut showtimes = Vec::new();
     let mut notice = None;

@@ -24,7 +24,7 @@ use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
-use crate::services::{CodeListError, GateProofs, NewCodes, parse_code_list};
+use crate::services::{AppState, CodeListError, GateProofs, NewCodes, parse_code_list};
 use crate::tokens::{AuthSource, Caller};
 use axum::Extension;
 use axum::extract::Request;
@@ -206,8 +206,22 @@ async fn render_gate(
         .await
 }
 
-/// `GET /showtimes/{id}/entry`
+/// The sale that has replaced this one. Only a closed sale is looked up, so that a presale's crowd costs no queries.
+async fn replacement_of(app: &AppState, id: ShowtimeId) -> Result<Option<ShowtimeId>, Problem> {
+    let showtime = with_retry(|| app.ctx.cache.showtime_or_round(id)).await?;
+    if !showtime.status().await.is_ok_and(|status| status.view.state == QueueState::Closed) {
+        return Ok(None);
+    }
+    Ok(Some(with_retry(|| app.inventory.sale_for_code(id)).await?).filter(|sale| *sale != id))
+}
+
+/// `GET /showtimes/{id}/entry`. A link to a replaced sale leads to its replacement, with its code.
 pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> PageResult {
+    if let Some(sale) = Box::pin(replacement_of(&visit.app, id)).await? {
+        let mut parameters = form_urlencoded::Serializer::new(String::new());
+        parameters.extend_pairs(query.text("invitation").map(|code| ("invitation", code)));
+        return visit.redirect_to(&format!("{}?{}", entry_path_of(sale), parameters.finish()));
+    }
     let mut forms = form_with_values(&[("invitation", query.text("invitation").unwrap_or_default())]);
     forms.wrong.extend(query.text("used").map(|_| ("page".to_owned(), "used")));
     forms.wrong.extend(query.text("used-up").map(|_| ("page".to_owned(), "code-used-up")));

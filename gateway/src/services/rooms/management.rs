@@ -18,7 +18,7 @@ use vestibule_api::bodies::rooms::{RoomInput, RoomRunInput};
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_engine::{
     ChangeRoom, DirectoryCommand, GetRooms, OrganisationId, Outcome, PurgeShowtime, Refusal, RequestId, RoomChange,
-    RoomId, RoomRecord, RoomSecret, ShardCommand, ShowtimeId, TicketId,
+    RoomId, RoomRecord, RoomSecret, SettingsChange, ShardCommand, ShowtimeId, TicketId,
 };
 
 /// A room after a write. The index is that of the run's group, or 0.
@@ -91,7 +91,8 @@ impl RoomService {
         let mut index = 0;
         // The run comes first, because only its group knows which changes are too late.
         if expected == before.version && sale != room.sale && before.ends_at() > now {
-            index = match self.ctx.patch_settings(run, step(request, "run"), run_patch(&patch, &room.sale)).await {
+            let change = SettingsChange::Showtime(run_patch(&patch, &room.sale));
+            index = match self.ctx.change_settings(run, step(request, "run"), change).await {
                 // A concurrent change has reached the run, and gives the room its next version.
                 Err(ServiceError::Refused { refusal: Refusal::EditConflict, .. }) => {
                     return Err(Refusal::VersionMismatch { expected, actual: expected.saturating_add(1) }.into());

@@ -180,3 +180,19 @@ async fn replacement_with_a_ticket_type_of_its_own_keeps_the_others() {
     let types = it.get(&format!("/showtimes/{}/ticket-types", text(&published["showtimeId"]))).await;
     assert_eq!(lines(&types["items"], &["/name", "/prices/Stalls/amount"]), ["Senior 3000", "Child 1000"]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn links_to_the_old_presale_and_its_event_lead_to_the_replacement() {
+    let mut it = Performance::open(World::new().with_public_url(ORIGIN)).await;
+    it.ok("PATCH ~/entry", json!({"admits": "invited"})).await;
+    it.ok("PATCH ~/shared-code", json!({"code": "MEMBERS"})).await;
+    let old_event = text(&it.body["eventId"]);
+    it.body["eventId"] = it.ok("POST /events", json!({"title": "Hamlet, restaged"})).await["eventId"].take();
+    it.replace().await;
+    it.world.advance(std::time::Duration::from_secs(60)).await;
+
+    let mut fan = Browser::new(&it.world);
+    fan.open(&format!("/showtimes/{}/entry?invitation=MEMBERS", it.sales[0])).await;
+    assert_eq!(fan.path, format!("/showtimes/{}/entry?invitation=MEMBERS", it.sales[1]));
+    assert!(fan.open(&format!("/events/{old_event}")).await.contains("Hamlet, restaged"));
+}

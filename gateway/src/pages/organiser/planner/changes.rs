@@ -9,7 +9,7 @@ use crate::pages::shared::visit::Visit;
 
 /// The version that the review showed. A draft is published or discarded only in the state that the user saw.
 pub(super) fn version_of(form: &Form) -> Option<u64> {
-    form.parsed("version")
+    form.parsed("seen")
 }
 
 /// The saved values of a step.
