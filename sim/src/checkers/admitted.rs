@@ -2,7 +2,7 @@
 //! checked against buyers' HTTP responses.
 
 use super::outages::DeadlineShift;
-use super::{Checker, Observation};
+use super::{Checker, Observation, changed_sale};
 use crate::history::{Ask, Happening};
 use crate::visits::{Event, HttpAction, Said};
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,8 +59,10 @@ impl Checker for Admitted {
                     }
                     (request.showtime, Some(request.sale.hold_ttl))
                 }
-                ShardCommand::UpdateSale(request) => (request.showtime, request.patch.hold_ttl),
-                _ => continue,
+                other => match changed_sale(other) {
+                    Some((showtime, patch)) => (showtime, patch.hold_ttl),
+                    None => continue,
+                },
             };
             let longest = self.hold_ttl.entry(showtime).or_default();
             *longest = ttl.unwrap_or_default().max(*longest);

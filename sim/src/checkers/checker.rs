@@ -6,8 +6,8 @@ use crate::moment::Moment;
 use crate::player::CommandResult;
 use vestibule_engine::{
     Event, HoldId, HoldSeats, HoldWithLatestTicket, IdentityCommand, JoinWaitlist, MoneyView, OrderId, OrderPart,
-    PlaceNamedOrder, RefundPasses, ReturnPasses, SeatChoice, SeatId, ShardCommand, ShowtimeId, TransactionKind,
-    TransactionState, UserId,
+    PlaceNamedOrder, RefundPasses, ReturnPasses, SaleAmendment, SalePatch, SeatChoice, SeatId, SettingValue,
+    SettingsChange, ShardCommand, ShowtimeId, TransactionKind, TransactionState, UserId,
 };
 
 /// Checks one invariant.
@@ -126,6 +126,50 @@ pub(super) fn applied_changes(
     };
     let applied = request.changes.iter().zip(0..).filter(|(_, index)| refused.iter().all(|it| it.0 != *index));
     applied.map(|(change, _)| (request.showtime, change)).collect()
+}
+
+/// The settings of a sale that a command sets, whichever way it is sent.
+pub(super) fn changed_sale(command: &ShardCommand) -> Option<(ShowtimeId, SalePatch)> {
+    match command {
+        ShardCommand::UpdateSale(request) => Some((request.showtime, request.patch.clone())),
+        ShardCommand::AmendSale(request) => match &request.change {
+            SaleAmendment::Settings { patch, .. } | SaleAmendment::SettingsAndPhases { patch, .. } => {
+                Some((request.showtime, (**patch).clone()))
+            }
+            SaleAmendment::Prices(_) => None,
+        },
+        ShardCommand::ChangeSettings(request) => {
+            let SettingsChange::Showtime(patch) = &request.change else { return None };
+            Some((request.showtime, sale_patch(&patch.values))).filter(|(_, patch)| *patch != SalePatch::default())
+        }
+        _ => None,
+    }
+}
+
+fn sale_patch(values: &[SettingValue]) -> SalePatch {
+    let mut patch = SalePatch::default();
+    for value in values {
+        match *value {
+            SettingValue::Method(it) => patch.method = Some(it),
+            SettingValue::PrequeueAt(it) => patch.prequeue_at = Some(it),
+            SettingValue::OpensAt(it) => patch.opens_at = Some(it),
+            SettingValue::ClosesAt(it) => patch.closes_at = Some(it),
+            SettingValue::Beacon(ref it) => patch.beacon = Some(it.clone()),
+            SettingValue::RatePerMinute(it) => patch.rate_per_minute = Some(it),
+            SettingValue::ActiveMax(it) => patch.active_max = Some(it),
+            SettingValue::ClaimTtl(it) => patch.claim_ttl = Some(it),
+            SettingValue::SessionTtl(it) => patch.session_ttl = Some(it),
+            SettingValue::HoldTtl(it) => patch.hold_ttl = Some(it),
+            SettingValue::HoldTotalMax(it) => patch.hold_total_max = Some(it),
+            SettingValue::PaymentTtl(it) => patch.payment_ttl = Some(it),
+            SettingValue::SeatsPerHoldMax(it) => patch.seats_per_hold_max = Some(it),
+            SettingValue::SeatsPerBuyerMax(it) => patch.seats_per_buyer_max = Some(it),
+            SettingValue::PreventOrphans(it) => patch.prevent_orphans = Some(it),
+            SettingValue::Waitlist(it) => patch.waitlist = Some(it),
+            _ => {}
+        }
+    }
+    patch
 }
 
 /// The request of a command that joins a waitlist.

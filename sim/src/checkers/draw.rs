@@ -5,7 +5,7 @@
 //! A draw that uses public randomness publishes its entrants and root before the randomness is known.
 //! Values published by the log or a gateway never change.
 
-use super::{Checker, Observation};
+use super::{Checker, Observation, changed_sale};
 use crate::history::Ask;
 use crate::player::Played;
 use crate::visits::{Event as Step, HttpAction, Said};
@@ -137,8 +137,7 @@ impl Draw {
             {
                 let (showtime, method) = match &**command {
                     ShardCommand::CreateShowtime(request) => (request.showtime, Some(request.sale.method)),
-                    ShardCommand::UpdateSale(request) => (request.showtime, request.patch.method),
-                    _ => (ShowtimeId::default(), None),
+                    other => changed_sale(other).map(|(showtime, patch)| (showtime, patch.method)).unwrap_or_default(),
                 };
                 if let Some(method) = method {
                     self.lines.entry(showtime).or_default().method = method;

@@ -3,14 +3,14 @@
 //! and directory records. A call with an unknown outcome guarantees nothing, and data that it may have overwritten is
 //! not checked.
 
-use super::{Checker, Observation, joined_waitlist, taken_back};
+use super::{Checker, Observation, changed_sale, joined_waitlist, taken_back};
 use crate::history::{Answer, Ask, Call, Happening};
 use crate::order_query::GetOrder;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     DirectoryCommand, DirectoryQuery, Event, EventId, GetHold, GetSeats, GetShowtime, GetTicket, GetWaitlist, GroupId,
-    HoldAnswer, HoldId, OfferId, OrderId, OrderState, OrderView, Outcome, PaymentId, Reply, Sale, SeatId, Settlement,
-    ShardCommand, ShowtimeId, TicketNumber, UserId, order_part,
+    HoldAnswer, HoldId, OfferId, OrderId, OrderState, OrderView, Outcome, PaymentId, Reply, SalePatch, SeatId,
+    Settlement, ShardCommand, ShowtimeId, TicketNumber, UserId, order_part,
 };
 
 /// The state of a blocked seat in [`vestibule_engine::SeatsView`].
@@ -39,7 +39,7 @@ pub struct Durability {
     /// Seats that were unblocked or taken at the counter since they were last blocked, according to the log.
     released: BTreeSet<(ShowtimeId, SeatId)>,
     /// The latest settings of each sale.
-    sales: BTreeMap<ShowtimeId, Sale>,
+    sales: BTreeMap<ShowtimeId, SalePatch>,
     /// Calls without a reply that may undo what other calls did.
     undoing: BTreeMap<usize, Undoing>,
     /// Records that the directory must have: name and query.
@@ -59,6 +59,11 @@ pub struct Durability {
 impl Durability {
     fn acknowledge(&mut self, call: &Call, reply: &Reply, is_alone: bool) {
         let Ok(outcome) = &reply.result else { return };
+        if let Ask::Shard(command) = &call.ask
+            && is_alone
+        {
+            self.sales.extend(changed_sale(command));
+        }
         match outcome {
             Outcome::Held { hold } => drop(self.holds.insert(hold.hold, hold.user)),
             Outcome::Queued { ticket, .. } | Outcome::Claimed { ticket, .. } => {
@@ -109,14 +114,6 @@ impl Durability {
                     self.waiting.insert(*entry, request.user);
                 }
             }
-            Outcome::SaleUpdated { sale } => {
-                if let Ask::Shard(command) = &call.ask
-                    && let ShardCommand::UpdateSale(request) = &**command
-                    && is_alone
-                {
-                    self.sales.insert(request.showtime, (**sale).clone());
-                }
-            }
             Outcome::OrganisationCreated { organisation } => {
                 self.directory.push((organisation.to_string(), DirectoryQuery::Organisation(*organisation)));
             }
@@ -150,8 +147,10 @@ impl Durability {
         let Ask::Shard(command) = &call.ask else { return };
         let (showtime, seats) = match &**command {
             ShardCommand::UnblockSeats(request) => (request.showtime, request.seats.clone()),
-            ShardCommand::UpdateSale(request) => (request.showtime, Vec::new()),
-            _ => return,
+            other => match changed_sale(other) {
+                Some((showtime, _)) => (showtime, Vec::new()),
+                None => return,
+            },
         };
         let is_like = |other: &&mut Undoing| other.showtime == showtime && other.seats.is_empty() == seats.is_empty();
         let others = self.undoing.values_mut().filter(is_like);
@@ -245,7 +244,11 @@ impl Checker for Durability {
                     self.blocked
                         .retain(|(showtime, seat)| *showtime != request.showtime || !request.seats.contains(seat));
                 }
-                ShardCommand::UpdateSale(request) if reported.is_anew => drop(self.sales.remove(&request.showtime)),
+                other if reported.is_anew => {
+                    if let Some((showtime, _)) = changed_sale(other) {
+                        self.sales.remove(&showtime);
+                    }
+                }
                 _ => {}
             }
             if let Ok(Outcome::Ordered { order }) = &reported.reply.result
@@ -339,7 +342,7 @@ impl Checker for Durability {
             let sales = self.sales.iter().filter(|(id, _)| !self.may_change(**id, None));
             for (&showtime, sale) in sales.filter(|(id, _)| id.group() == *group) {
                 match replica.ask(GetShowtime(showtime))? {
-                    Some(view) if view.sale == *sale => {}
+                    Some(view) if sale.apply(&view.sale) == view.sale => {}
                     answer => {
                         return Err(said(format!(
                             "{showtime} should have the sale settings {sale:?}, but the replica returns {answer:?}"
@@ -367,8 +370,8 @@ mod tests {
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
-        BlockSeats, JoinQueue, JoinWaitlist, LeaveWaitlist, Method, OrganisationId, SalePatch, ShardAnswer, ShardQuery,
-        UnblockSeats, UpdateSale,
+        BlockSeats, ChangeSettings, JoinQueue, JoinWaitlist, LeaveWaitlist, Method, OrganisationId, Patch, Sale,
+        SettingValue, SettingsChange, ShardAnswer, ShardQuery, UnblockSeats, UpdateSale,
     };
 
     const ANN: UserId = UserId(7);
@@ -472,14 +475,18 @@ mod tests {
         ends_with(&stage, &mut checker, free).expect("the seat may have been unblocked");
 
         let patch = SalePatch { rate_per_minute: Some(77), ..SalePatch::default() };
-        let before = request(&stage, &ShardQuery::Showtime(showtime));
-        checker
-            .observe(&stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch })))
-            .expect("the history is valid");
-        checker
-            .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
-            .expect("the update is stored");
-        ends_with(&stage, &mut checker, before).expect_err("a lost sale update must fail");
+        let change = SettingsChange::Showtime(Patch::new([SettingValue::RatePerMinute(78)]));
+        for command in [
+            ShardCommand::UpdateSale(UpdateSale { showtime, patch }),
+            ShardCommand::ChangeSettings(Box::new(ChangeSettings { showtime, change })),
+        ] {
+            let before = request(&stage, &ShardQuery::Showtime(showtime));
+            checker.observe(&stage.run(command)).expect("the history is valid");
+            checker
+                .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
+                .expect("the update is stored");
+            ends_with(&stage, &mut checker, before).expect_err("a lost sale update must fail");
+        }
     }
 
     #[test]

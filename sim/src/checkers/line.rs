@@ -16,7 +16,7 @@ mod tours;
 use super::draw::shuffled_index;
 use super::inventory::Inventory;
 use super::outages::{DeadlineShift, check_end};
-use super::{Checker, HoldRequest, Observation, hold_request};
+use super::{Checker, HoldRequest, Observation, changed_sale, hold_request};
 use crate::history::Ask;
 pub use crate::moment::Moment;
 use crate::player::{CommandResult, Played};
@@ -453,12 +453,12 @@ impl Lines {
                 {
                     self.lines.insert(request.showtime, QueueModel::new(request.sale.clone(), record.at));
                 }
-                (ShardCommand::UpdateSale(request), Event::SaleUpdated) => {
-                    if let (Some(line), Ok(Outcome::SaleUpdated { sale })) =
-                        (self.lines.get_mut(&request.showtime), &reported.reply.result)
+                (command, Event::SaleUpdated) => {
+                    if let Some((showtime, patch)) = changed_sale(command)
+                        && let Some(line) = self.lines.get_mut(&showtime)
                     {
                         line.accrue_allowance(record.at);
-                        line.sale = (**sale).clone();
+                        line.sale = patch.apply(&line.sale);
                         line.stalled_since = None;
                     }
                 }

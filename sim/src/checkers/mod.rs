@@ -68,7 +68,8 @@ pub use crate::player::AppliedEntry;
 pub use checker::Checker;
 pub(crate) use checker::is_left_to_staff;
 use checker::{
-    HoldRequest, accepted_command, applied_changes, hold_request, joined_waitlist, ordered_hold, taken_back, undone,
+    HoldRequest, accepted_command, applied_changes, changed_sale, hold_request, joined_waitlist, ordered_hold,
+    taken_back, undone,
 };
 pub use observation::{NodeObservation, Observation, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};

@@ -4,7 +4,7 @@
 //! second hold's deadline gives its latest possible creation time. If that time precedes the first hold's deadline, the
 //! holds overlapped. A paid seat counts permanently, unless a refund was requested.
 
-use super::{Checker, Observation, undone};
+use super::{Checker, Observation, changed_sale, undone};
 use crate::history::{Ask, Happening};
 use crate::visits::{Event, HoldSeen, HttpAction, Said};
 use std::collections::{BTreeMap, BTreeSet};
@@ -118,8 +118,10 @@ impl Checker for OneHolder {
             let Ask::Shard(command) = &call.ask else { continue };
             let (showtime, ttl) = match &**command {
                 ShardCommand::CreateShowtime(request) => (request.showtime, Some(request.sale.hold_ttl)),
-                ShardCommand::UpdateSale(request) => (request.showtime, request.patch.hold_ttl),
-                _ => continue,
+                other => match changed_sale(other) {
+                    Some((showtime, patch)) => (showtime, patch.hold_ttl),
+                    None => continue,
+                },
             };
             if let Some(ttl) = ttl {
                 let shortest = self.hold_ttl.entry(showtime).or_insert(ttl);

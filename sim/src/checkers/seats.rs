@@ -5,12 +5,12 @@
 //! start of the call, whatever its outcome. A group's replies are ordered by position. Deadlines are in log time, which
 //! replies carry.
 
-use super::{Checker, Observation, ordered_hold, taken_back, undone};
+use super::{Checker, Observation, changed_sale, ordered_hold, taken_back, undone};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    HoldId, HoldView, Millis, OrderId, OrderState, OrderView, Outcome, SeatId, ShardCommand, ShowtimeId, Timestamp,
-    UserId,
+    HoldId, HoldView, Millis, OrderId, OrderState, OrderView, Outcome, SalePatch, SeatId, ShardCommand, ShowtimeId,
+    Timestamp, UserId,
 };
 
 /// Checks that a seat has at most one owner at a time, according to clients' replies.
@@ -113,13 +113,11 @@ impl Seats {
             let shortest = self.hold_ttl.entry(showtime).or_insert(ttl);
             *shortest = ttl.min(*shortest);
         };
+        if let Some((showtime, SalePatch { hold_ttl: Some(ttl), .. })) = changed_sale(command) {
+            live(showtime, ttl);
+        }
         match &**command {
             ShardCommand::CreateShowtime(request) => live(request.showtime, request.sale.hold_ttl),
-            ShardCommand::UpdateSale(request) => {
-                if let Some(ttl) = request.patch.hold_ttl {
-                    live(request.showtime, ttl);
-                }
-            }
             ShardCommand::ReleaseHold(request) => {
                 let mut claims = self.claims.values().flatten().filter(|claim| claim.hold == request.hold);
                 // Only its owner can release a hold. If no owner is known, anybody may be the owner.

@@ -1,13 +1,13 @@
 //! Waitlist invariants, recomputed from the log's events. Among equivalent entries, the oldest gets the first offer. An
 //! offer matches its request, and no entry is lost.
 
-use super::{Checker, Observation, joined_waitlist, taken_back};
+use super::{Checker, Observation, changed_sale, joined_waitlist, taken_back};
 use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Event, EventRecord, GetWaitlist, HoldId, JoinWaitlist, OfferId, OrderId, Outcome, Places, Sale, ShardCommand,
-    ShowtimeId, UserId,
+    Event, EventRecord, GetWaitlist, HoldId, JoinWaitlist, OfferId, OrderId, Places, Sale, ShardCommand, ShowtimeId,
+    UserId,
 };
 
 struct Entry {
@@ -38,14 +38,7 @@ struct Counter {
 
 impl Counter {
     fn new(sale: &Sale) -> Self {
-        let mut counter = Self { per_hold_max: 0, per_buyer_max: 0, taken: BTreeMap::new() };
-        counter.set_sale(sale);
-        counter
-    }
-
-    fn set_sale(&mut self, sale: &Sale) {
-        self.per_hold_max = sale.seats_per_hold_max;
-        self.per_buyer_max = sale.seats_per_buyer_max;
+        Self { per_hold_max: sale.seats_per_hold_max, per_buyer_max: sale.seats_per_buyer_max, taken: BTreeMap::new() }
     }
 
     fn may_take(&self, user: UserId, quantity: u32) -> bool {
@@ -134,8 +127,9 @@ impl Waitlist {
                 self.take_back(showtime, user, places);
             }
             Event::SaleUpdated => {
-                if let Some(Ok(Outcome::SaleUpdated { sale })) = reported.map(|reported| &reported.reply.result) {
-                    counter.set_sale(sale);
+                if let Some((_, patch)) = command.and_then(changed_sale) {
+                    counter.per_hold_max = patch.seats_per_hold_max.unwrap_or(counter.per_hold_max);
+                    counter.per_buyer_max = patch.seats_per_buyer_max.unwrap_or(counter.per_buyer_max);
                 }
             }
             _ => {}

@@ -139,7 +139,7 @@ impl Organiser {
                 self.client.shard(group, ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text })).await;
                 let hours = self.dice.percent(70).then_some(24);
                 self.client.shard(group, ShardCommand::KeepAccessible(KeepAccessible { showtime, hours })).await;
-                // The patch conflicts unless that message is set. Checkers follow the queue's settings only in `UpdateSale`.
+                // The patch conflicts unless that message is set.
                 let values =
                     vec![SettingValue::Message(Some("now".to_owned())), SettingValue::AccessibleHours(Some(48))];
                 let patch = Patch { values, expected: vec![SettingValue::Message(Some("soon".to_owned()))] };
