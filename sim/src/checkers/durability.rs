@@ -38,7 +38,7 @@ pub struct Durability {
     blocked: BTreeSet<(ShowtimeId, SeatId)>,
     /// Seats that were unblocked or taken at the counter since they were last blocked, according to the log.
     released: BTreeSet<(ShowtimeId, SeatId)>,
-    /// The latest settings of each sale.
+    /// The latest acknowledged change of each sale.
     sales: BTreeMap<ShowtimeId, SalePatch>,
     /// Calls without a reply that may undo what other calls did.
     undoing: BTreeMap<usize, Undoing>,
