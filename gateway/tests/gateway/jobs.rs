@@ -253,3 +253,25 @@ async fn interrupted_time_zone_correction_is_finished() {
     })
     .await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn replacement_of_a_sale_whose_move_was_interrupted_closes_at_the_new_start() {
+    let mut interrupted = 0;
+    for commands in 0..3 {
+        let mut it = Performance::open(World::new()).await;
+        *it.world.cluster.injected_fault.lock() = Some((commands, InjectedFault::Crash));
+        it.send("POST ~/move", postponement()).await;
+        *it.world.cluster.injected_fault.lock() = None;
+        it.world.cluster.down.store(false, Ordering::SeqCst);
+        it.world = it.world.another_gateway();
+        if it.get("/jobs").await["items"] == json!([]) {
+            continue;
+        }
+        interrupted += 1;
+
+        it.body["startsAt"] = postponement()["startsAt"].take();
+        it.replace().await;
+        assert_eq!(it.get("~/sale").await["closesAt"], "2027-01-24T19:30:00Z", "crash at command {commands}");
+    }
+    assert!(interrupted > 0, "no crash left a job open");
+}

@@ -5,7 +5,6 @@
 //! [`Outline`] as opaque text.
 
 use super::copied_times::Anchors;
-use super::date_settings::DateSettings;
 use super::draft_outline::{AccessibleHours, DATES_MAX, Outline, PublishBlocker};
 use super::draw_secret::generate_draw_secret;
 use super::expected_demand::ExpectedDemand;
@@ -14,6 +13,7 @@ use super::provisioning::{SchedulingOptions, prices_in_layout_order};
 use super::replacement::Placement;
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
+use super::settled::read_settled;
 use super::timetable::Timetable;
 use super::tour_publication::TourChoice;
 use crate::cache::Layout;
@@ -292,7 +292,7 @@ impl SalesService {
         let named = options.overlaps.as_ref();
         let original = outline.original;
         let sale_shift = match original {
-            Some(id) => Anchors::of(&DateSettings::read(&self.ctx, id).await?.first_timetable()).shift_to(outline),
+            Some(id) => Anchors::of(&read_settled(self, id).await?.first_timetable()).shift_to(outline),
             None => None,
         };
         let ticket_types = outline.resolve_ticket_types(Some(&*layout))?;
@@ -424,7 +424,7 @@ impl SalesService {
     /// A showtime's outline, with the prices and limits that its sale began with.
     async fn outline_from_showtime(&self, caller: Caller, id: ShowtimeId) -> Result<CopySource, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        let original = DateSettings::read(&self.ctx, id).await?;
+        let original = read_settled(self, id).await?;
         let settings = original.first_settings();
         let names = original.layout.map.categories.iter().map(|category| category.name.clone());
         let outline = Outline {

@@ -38,6 +38,7 @@ mod service;
 mod settings;
 mod settings_checks;
 mod settings_patch;
+mod settled;
 pub(super) mod showtime_changes;
 pub(super) mod time_zone;
 pub(super) mod timetable;

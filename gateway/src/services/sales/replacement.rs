@@ -6,6 +6,7 @@ use super::defaults::default_sale;
 use super::overlap::OverlapResolution;
 use super::provisioning::NewShowtime;
 use super::service::SalesService;
+use super::settled::read_settled;
 use super::timetable::Move;
 use super::tour_publication::TourChoice;
 use crate::common::cluster_level::Feature;
@@ -114,7 +115,7 @@ impl SalesService {
     ) -> Result<ReplacedSales, ServiceError> {
         let mut replaced = ReplacedSales(BTreeMap::new());
         for &id in BTreeSet::from_iter(overlaps.into_iter().flat_map(|it| &it.replaces)) {
-            let old = DateSettings::read(&self.ctx, id).await?;
+            let old = read_settled(self, id).await?;
             if let Some(&date) = dates.iter().min_by_key(|date| date.0.abs_diff(old.record.starts_at.0)) {
                 replaced.0.entry(date).or_default().push(*old);
             }
