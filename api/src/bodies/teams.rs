@@ -138,6 +138,7 @@ pub struct AuditEntryBody {
     pub action: String,
     /// The ids of the affected resources.
     pub subjects: Vec<String>,
+    /// Names, amounts and changed settings. A setting is `field|before|after|label`, and an empty value is not set.
     pub detail: Vec<String>,
     /// `false` if the action started but its outcome is unknown.
     pub done: bool,

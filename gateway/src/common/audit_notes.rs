@@ -1,7 +1,8 @@
 //! Notes that say exactly what an audited action changed: an amount, or a value before and after.
 //!
 //! A service adds notes while it handles a request. An audit entry can only gain subjects when it is completed, so each
-//! note is stored as one: `@field|before|after|label`. Ids never start with `@`.
+//! note is stored as one: `@field|before|after|label`. Ids never start with `@`. A long note continues in the next
+//! subjects, which start with `@+`.
 
 use super::effects::{self, Effects};
 use std::fmt::Display;
@@ -9,11 +10,16 @@ use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{Currency, GetRefundReaching, Money, OrderView, Timestamp};
 
 const PREFIX: char = '@';
-/// The engine's limit on a subject, in bytes. The label is last, so that only it is cut.
-const NOTE_LEN_MAX: usize = 60;
-const VALUE_LEN_MAX: usize = 23;
-/// The maximum number of notes in one entry, apart from amounts.
-const NOTES_MAX: usize = 50;
+const CONTINUATION: &str = "@+";
+/// The engine's limit on a subject, in bytes.
+const SUBJECT_LEN_MAX: usize = 60;
+/// The limit on a value or a label, in bytes.
+const VALUE_LEN_MAX: usize = 200;
+/// How many bytes before the first difference a shortened value begins.
+const CONTEXT_LEN: usize = 40;
+/// The maximum number of subjects for the notes of one entry, apart from amounts. Every subject counts towards the size
+/// of the log, and the entry needs room for its orders.
+const NOTE_SUBJECTS_MAX: usize = 200;
 /// The field of the note that names the exact action.
 pub(crate) const ACTION: &str = "action";
 
@@ -28,41 +34,93 @@ pub(crate) struct Note<'a> {
 }
 
 impl<'a> Note<'a> {
-    /// Returns `None` if the subject is an id.
-    pub(crate) fn parse(subject: &'a str) -> Option<Self> {
-        let mut parts = text_of(subject)?.splitn(4, '|');
+    /// Parses one of the [`texts`] of an entry.
+    pub(crate) fn parse(text: &'a str) -> Self {
+        let mut parts = text.splitn(4, '|');
         let mut next = || parts.next().unwrap_or_default();
-        Some(Self { field: next(), before: next(), after: next(), label: next() })
+        Self { field: next(), before: next(), after: next(), label: next() }
     }
 
+    /// The note without its prefix. Long values lose their common beginning first, so that their difference remains.
     fn encode(&self) -> String {
-        let [before, after] = [self.before, self.after].map(|value| cut(value, VALUE_LEN_MAX).replace('|', "/"));
-        let text = format!("{PREFIX}{}|{before}|{after}|{}", self.field, self.label);
-        cut(&text, NOTE_LEN_MAX).trim_end_matches('|').to_owned()
+        let mut start = 0;
+        if self.before.len().max(self.after.len()) > VALUE_LEN_MAX {
+            let common = self.before.bytes().zip(self.after.bytes()).take_while(|(old, new)| old == new).count();
+            start = self.before.floor_char_boundary(common.saturating_sub(CONTEXT_LEN));
+        }
+        let [before, after] = [self.before, self.after].map(|value| excerpt(value, start).replace('|', "/"));
+        let text = format!("{}|{before}|{after}|{}", self.field, excerpt(self.label, 0));
+        text.trim_end_matches('|').to_owned()
     }
+}
+
+/// The text from `start`, with an ellipsis for each part that is left out.
+fn excerpt(text: &str, start: usize) -> String {
+    let rest = text.get(start..).unwrap_or(text);
+    let kept = cut(rest, VALUE_LEN_MAX);
+    let ellipsis = |is_cut: bool| if is_cut { "…" } else { "" };
+    format!("{}{kept}{}", ellipsis(rest.len() < text.len()), ellipsis(kept.len() < rest.len()))
+}
+
+/// Splits an encoded note into subjects.
+fn split(note: &str) -> Vec<String> {
+    let first = cut(note, SUBJECT_LEN_MAX - PREFIX.len_utf8());
+    let mut subjects = vec![format!("{PREFIX}{first}")];
+    let mut rest = &note[first.len()..];
+    while !rest.is_empty() {
+        let part = cut(rest, SUBJECT_LEN_MAX - CONTINUATION.len());
+        subjects.push(format!("{CONTINUATION}{part}"));
+        rest = &rest[part.len()..];
+    }
+    subjects
 }
 
 fn cut(text: &str, len_max: usize) -> &str {
-    (0..=len_max).rev().find_map(|len| text.get(..len)).unwrap_or_default()
+    &text[..text.floor_char_boundary(len_max)]
 }
 
-/// A note without its prefix. Returns `None` if the subject is an id.
-pub(crate) fn text_of(subject: &str) -> Option<&str> {
-    subject.strip_prefix(PREFIX)
+/// Whether a subject is an id, and no part of a note.
+pub(crate) fn is_id(subject: &str) -> bool {
+    !subject.starts_with(PREFIX)
+}
+
+/// The notes among an entry's subjects, as `field|before|after|label`.
+pub(crate) fn texts(subjects: &[String]) -> Vec<String> {
+    let mut notes: Vec<String> = Vec::new();
+    for subject in subjects {
+        if let Some(part) = subject.strip_prefix(CONTINUATION)
+            && let Some(note) = notes.last_mut()
+        {
+            note.push_str(part);
+        } else if let Some(note) = subject.strip_prefix(PREFIX) {
+            notes.push(note.to_owned());
+        }
+    }
+    notes
 }
 
 /// The notes of a request, and the ids of what it created, as subjects.
 pub(crate) fn subjects(effects: &Effects) -> Vec<String> {
-    let amounts = effects.amounts.iter().map(|(&(field, currency), &amount)| {
+    let mut notes = effects.notes.clone();
+    if effects.omitted_notes > 0 {
+        notes.push(Note { field: "more", before: "", after: &effects.omitted_notes.to_string(), label: "" }.encode());
+    }
+    notes.extend(effects.amounts.iter().map(|(&(field, currency), &amount)| {
         Note { field, before: "", after: &money_text(Money { amount, currency }), label: "" }.encode()
-    });
-    effects.notes.iter().cloned().chain(amounts).chain(effects.created.iter().cloned()).collect()
+    }));
+    notes.iter().flat_map(|note| split(note)).chain(effects.created.iter().cloned()).collect()
 }
 
-fn add(note: &Note<'_>) {
+pub(super) fn add(note: &Note<'_>) {
     effects::update(|effects| {
         let note = note.encode();
-        if effects.notes.len() < NOTES_MAX && !effects.notes.contains(&note) {
+        if effects.notes.contains(&note) {
+            return;
+        }
+        let subjects = || effects.notes.iter().chain([&note]).map(|it| split(it).len()).sum::<usize>();
+        if effects.omitted_notes > 0 || subjects() > NOTE_SUBJECTS_MAX {
+            effects.omitted_notes += 1;
+        } else {
             effects.notes.push(note);
         }
     });
@@ -85,6 +143,11 @@ pub(crate) fn change<T: Display + PartialEq>(field: &str, before: T, after: T) {
     }
 }
 
+/// Notes a value that one performance has copied over that of others. Equal changes share one note.
+pub(crate) fn copied(setting: &str, before: &str, after: &str) {
+    add(&Note { field: "copied-value", before, after, label: setting });
+}
+
 /// Notes a changed time, in milliseconds since 1970.
 pub(crate) fn time(field: &str, before: Option<Timestamp>, after: Option<Timestamp>) {
     let [before, after] = [before, after].map(|at| at.map(|at| at.0.to_string()).unwrap_or_default());
@@ -101,20 +164,9 @@ pub(crate) fn price(band: &str, before: Money, after: Money) {
 /// Notes the reason that staff gave. A long one takes several notes.
 pub(crate) fn reason(mut text: &str) {
     while !text.is_empty() {
-        let label = cut(text, NOTE_LEN_MAX - "@reason|||".len());
+        let label = cut(text, SUBJECT_LEN_MAX - "@reason|||".len());
         add(&Note { field: "reason", before: "", after: "", label });
         text = &text[label.len()..];
-    }
-}
-
-/// Notes a changed IBAN, with only its first and last four characters.
-pub(crate) fn iban(before: &str, after: &str) {
-    let masked = |iban: &str| match iban.get(..4).zip(iban.get(iban.len().saturating_sub(4)..)) {
-        Some((start, end)) => format!("{start}…{end}"),
-        None => String::new(),
-    };
-    if before != after {
-        add(&Note { field: "iban", before: &masked(before), after: &masked(after), label: "" });
     }
 }
 
@@ -142,7 +194,7 @@ pub(crate) async fn refund(cluster: &ClusterCalls, before: &OrderView, after: &O
 }
 
 /// Minor units and currency, such as `4800 GBP`.
-fn money_text(money: Money) -> String {
+pub(super) fn money_text(money: Money) -> String {
     format!("{} {}", money.amount, money.currency)
 }
 

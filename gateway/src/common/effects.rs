@@ -18,6 +18,8 @@ pub(crate) struct Effects {
     pub(super) created: BTreeSet<String>,
     /// The encoded audit notes.
     pub(super) notes: Vec<String>,
+    /// How many further notes did not fit into the entry.
+    pub(super) omitted_notes: usize,
     /// The totals that become audit notes, by field and currency.
     pub(super) amounts: BTreeMap<(&'static str, Currency), i64>,
 }

@@ -1,6 +1,7 @@
 //! Utilities shared by all layers of the gateway. Nothing here depends on a service.
 
 pub(crate) mod audit_notes;
+pub(crate) mod audit_values;
 pub(crate) mod blocking;
 pub(crate) mod body_budget;
 pub(crate) mod clock;
@@ -14,6 +15,7 @@ pub(crate) mod gcra;
 pub(crate) mod idempotency;
 pub(crate) mod limits;
 pub(crate) mod list_error;
+pub(crate) mod list_lines;
 pub(crate) mod metrics;
 pub(crate) mod node_control;
 pub(crate) mod optimistic;

@@ -25,25 +25,10 @@ use vestibule_api::bodies::runs::{
     PhasesInput, TimeZoneInput,
 };
 use vestibule_api::convert::money::amounts;
-use vestibule_api::convert::time::time_text;
 use vestibule_engine::{CategoryId, EntryWindow, Gate, Patch, Profile, SalePhase, SettingValue, ShowtimeId, VenueId};
-use vestibule_web::{Language, Words};
 
 fn describe(facts: &Facts, layout: &Layout) -> String {
-    let parts = facts.iter().map(|(label, fact)| {
-        let value = match fact {
-            Fact::Text(text) => text.clone(),
-            Fact::Number(number) => number.to_string(),
-            Fact::Money(it) => format!("{} {}", it.amount, it.currency),
-            Fact::Time(at) => time_text(*at),
-            Fact::Span(span) => format!("{} s", span.0 / 1_000),
-            Fact::Flag(is_on) => is_on.to_string(),
-            Fact::Word(key) => Words::of(Language::English).word(key),
-            Fact::Seats(seats) => format_seats(seats, layout).join("; "),
-        };
-        if label.is_empty() { value } else { format!("{label}: {value}") }
-    });
-    Vec::from_iter(parts).join(", ")
+    Fact::describe_all(facts, |seats| format_seats(seats, layout).join("; "))
 }
 
 async fn difference_list(

@@ -273,8 +273,8 @@ pub(super) async fn list_audit_log(
         .await?;
     let next_cursor = entries.last().filter(|_| entries.len() == limit as usize).map(|(number, _)| number.to_string());
     let body = |(_, AuditEntry { at, by, action, mut subjects, mut detail, is_done, .. }): (u64, AuditEntry)| {
-        detail.extend(subjects.iter().filter_map(|subject| audit_notes::text_of(subject)).map(str::to_owned));
-        subjects.retain(|subject| audit_notes::text_of(subject).is_none());
+        detail.extend(audit_notes::texts(&subjects));
+        subjects.retain(|subject| audit_notes::is_id(subject));
         let (actor_type, actor_id, actor_name) = match by {
             Actor::Person(user, name) => ("member", Some(user.to_string()), Some(name)),
             Actor::Key(id, name) => ("key", Some(KeyId(organisation, id).to_string()), Some(name)),

@@ -23,7 +23,19 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
     complimentary void exchange exchange-waived counter-payment write-off undo-scan read-codes release-code \
-    revoke-code shared-code something-new";
+    revoke-code shared-code role-change retention-change something-new";
+/// The settings that [`CHANGES`] lacks.
+const SETTINGS: &str = "method prequeue beacon claim session session-total hold-total payment-time limit-by-address \
+    prevent-orphans accessible-hours capacity blocked admits bot-protection message phase-name \
+    phase-starts phase-price entry-from entry-until entry-bands transfers-until transfer-days \
+    returns-until returns-need-waitlist waitlist offer-time waitlist-early exemption-note name \
+    condition enabled quota until tier percent-off amount-off unlocks uses excluded-types \
+    ballot-turn seller address tax-id prefix return-urls idle fail-open bind-address \
+    renew-on-activity cross-site-cookie auto-admit open-ended title description category city \
+    performers length-minutes local-length-minutes interval-minutes doors-minutes age-min \
+    picture-text access behind-stage time-zone currency email phone returns consent-text \
+    consent-text-de terms-url imprint-url privacy-url accessibility-url bic colour subject text \
+    url events secret ordered per-second connections role retention copied-value more";
 /// Each change as `action|field|before|after|label`.
 const CHANGES: [&str; 27] = [
     "other-dates|copied||price:Stalls|",
@@ -47,7 +59,7 @@ const CHANGES: [&str; 27] = [
     "seller|counter-limit|100|200|",
     "seller|reduction-limit||20|",
     "sale|pass-terms||codes 48|",
-    "shared-code|shared-code||NEWSLETTER|",
+    "shared-code|shared-code|***|***|",
     "shared-code|shared-code-orders||500|",
     "tax|tax-rate|7|19|",
     "bank|holder|Abbey Theatre|Abbey Theatre Ltd|",
@@ -134,9 +146,21 @@ fn audit_changes(action: &str) -> Vec<AuditChange> {
         for field in [&mut change.field, &mut change.before, &mut change.after, &mut change.label] {
             *field = parts.next().unwrap_or_default();
         }
+        change.is_known = change.field != "something-new";
         change
     });
-    changes.collect()
+    let settings = SETTINGS.split(' ').map(|field| AuditChange {
+        field: field.to_owned(),
+        is_known: true,
+        label: if field == "capacity" { "Standing" } else { "" }.to_owned(),
+        before: "10".to_owned(),
+        after: "20".to_owned(),
+    });
+    let mut changes: Vec<_> = changes.collect();
+    if action == "something-new" {
+        changes.extend(settings);
+    }
+    changes
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {

@@ -268,7 +268,9 @@ pub struct OrganisationRow {
 pub struct AuditChange {
     /// The identifier of the field, such as `price`.
     pub field: String,
-    /// The name of the price band, for a price.
+    /// Whether the field has a translated name.
+    pub is_known: bool,
+    /// The item that the field belongs to, such as a price band.
     pub label: String,
     /// The previous value.
     pub before: String,

@@ -51,8 +51,14 @@ const CATEGORIES: [(&str, &str); 3] = [
          room-run room-delete ticket-types promo-code other-dates phases entry-days correct-plan release-code \
          revoke-code shared-code tour round",
     ),
-    ("team", "invite withdraw join role remove leave sign-out reset-factors add-key confirm-key remove-key"),
+    (
+        "team",
+        "invite withdraw join role role-change remove leave sign-out reset-factors add-key confirm-key remove-key",
+    ),
 ];
+/// The fields of notes that state a fact. All others are settings, which have an old and a new value.
+const FACT_FIELDS: [&str; 8] =
+    ["refund", "payment", "given-away", "retained", "reason", "copied", "promo-code", "more"];
 
 /// Builds an entry's row, without its subjects and with its time in `zone`.
 pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow {
@@ -62,7 +68,8 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
         Actor::Operator => ("operator", String::new()),
     };
     let AuditEntry { at, action, subjects, detail, is_done, .. } = audit_entry;
-    let exact = subjects.iter().filter_map(|it| Note::parse(it)).rfind(|note| note.field == audit_notes::ACTION);
+    let notes = audit_notes::texts(&subjects);
+    let exact = notes.iter().map(|it| Note::parse(it)).rfind(|note| note.field == audit_notes::ACTION);
     let action = exact.map_or(action, |note| note.after.to_owned());
     AuditEntryRow {
         at: moment(at, zone),
@@ -81,17 +88,25 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
 fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChange> {
     let value = |field: &str, text: &str| {
         let formatted = match field {
-            "price" | "refund" | "payment" | "given-away" | "retained" => {
+            _ if text.is_empty() => (!FACT_FIELDS.contains(&field)).then(|| words.word("log-not-set")),
+            "price" | "phase-price" | "amount-off" | "refund" | "payment" | "given-away" | "retained" => {
                 audit_notes::parse_money(text).map(|amount| words.money(&money(amount)))
             }
-            "starts" | "opens" | "closes" => text.parse().ok().map(|at| words.date(&moment(Timestamp(at), Some(zone)))),
+            "starts" | "prequeue" | "opens" | "closes" | "until" | "transfers-until" | "returns-until"
+            | "phase-starts" | "entry-from" | "entry-until" => {
+                text.parse().ok().map(|at| words.date(&moment(Timestamp(at), Some(zone))))
+            }
+            "role" => Some(words.word(&format!("role-{text}"))),
+            _ if matches!(text, "on" | "off") => Some(words.word(&format!("edit-conflict-{text}"))),
             _ => None,
         };
         formatted.unwrap_or_else(|| text.to_owned())
     };
-    let notes = audit_entry.subjects.iter().filter_map(|subject| Note::parse(subject));
+    let texts = audit_notes::texts(&audit_entry.subjects);
+    let notes = texts.iter().map(|text| Note::parse(text));
     let changes = notes.filter(|note| note.field != audit_notes::ACTION).map(|note| AuditChange {
         field: note.field.to_owned(),
+        is_known: field_name(note.field, words).is_some(),
         label: note.label.to_owned(),
         before: value(note.field, note.before),
         after: value(note.field, note.after),
@@ -103,6 +118,12 @@ fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChang
         changes.push(reason);
     }
     changes
+}
+
+/// `None` for a field that a later release has written.
+fn field_name(field: &str, words: Words) -> Option<String> {
+    let key = format!("audit-field-{field}");
+    Some(words.word(&key)).filter(|name| *name != key)
 }
 
 struct Filter {
@@ -192,7 +213,7 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
     let mut rows = Vec::new();
     let mut known = BTreeMap::new();
     for audit_entry in found {
-        let ids: Vec<String> = audit_entry.subjects.iter().filter(|id| Note::parse(id).is_none()).cloned().collect();
+        let ids: Vec<String> = audit_entry.subjects.iter().filter(|id| audit_notes::is_id(id)).cloned().collect();
         let mut subjects = Vec::new();
         for id in ids.iter().take(subjects_max) {
             if !known.contains_key(id) {
@@ -231,7 +252,12 @@ fn table(entries: Vec<AuditEntryRow>, zone: &str, language: Language) -> Table {
         let suffix = if row.action == "retention" && what == "0" { "-off" } else { "" };
         let description = words.say(&format!("audit-{}{suffix}", row.action), &[("what", what), ("role", &role)]);
         let changes = row.changes.into_iter().map(|AuditChange { field, label, before, after, .. }| {
-            let name = if label.is_empty() { words.word(&format!("audit-field-{field}")) } else { label };
+            let name = field_name(&field, words).unwrap_or_else(|| field.clone());
+            let name = match field.as_str() {
+                _ if label.is_empty() => name,
+                "price" => label,
+                _ => format!("{name} ({label})"),
+            };
             if before.is_empty() { format!("{name}: {after}") } else { format!("{name}: {before} → {after}") }
         });
         vec![

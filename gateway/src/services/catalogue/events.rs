@@ -1,6 +1,7 @@
 //! Event management: organisers create, update and delete their events.
 
 use super::service::CatalogueService;
+use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{check_line, check_lines, check_name};
@@ -79,6 +80,8 @@ impl CatalogueService {
         let texts = [title.as_ref(), description.as_ref(), category.as_ref(), city.as_ref()];
         check_texts(texts, performers.as_deref().unwrap_or_default())?;
         let update = UpdateEvent { by, event: id, expected_version, title, description, category, city, performers };
+        let before = self.ctx.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
+        note_update(&before.details, &update);
         let request = key.request_id(&*self.ctx.ids, by);
         let applied = match update.title {
             Some(_) => {
@@ -118,6 +121,19 @@ impl CatalogueService {
             self.store_picture(event, name.group, &key.step("picture"), None).await?;
         }
         Ok(written)
+    }
+}
+
+fn note_update(before: &EventDetails, update: &UpdateEvent) {
+    let EventDetails { title, description, category, city, performers } = before;
+    for (field, old, new) in [
+        ("title", title, &update.title),
+        ("description", description, &update.description),
+        ("category", category, &update.category),
+        ("city", city, &update.city),
+        ("performers", &performers.join(", "), &update.performers.as_ref().map(|it| it.join(", "))),
+    ] {
+        audit_notes::change(field, old, new.as_ref().unwrap_or(old));
     }
 }
 

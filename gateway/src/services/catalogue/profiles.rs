@@ -5,6 +5,7 @@ use super::events::OwnEvent;
 use super::service::CatalogueService;
 use super::venues::time_zone;
 use crate::cache::{CachedPicture, PictureName};
+use crate::common::audit_values::note_changes;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
@@ -141,6 +142,50 @@ fn validate(kinds: &[(&str, ProfileFieldKind)], texts: &Profile) -> Result<Profi
     given.map(|(name, kind, text)| Ok((name.to_owned(), kind.validate(name, text)?))).collect()
 }
 
+/// Notes the fields that `texts` change. A note's field is the profile's, in kebab case.
+fn note_profile(before: &Profile, texts: &Profile) {
+    let mut after = before.clone();
+    after.extend(texts.clone());
+    note_changes(Some(before), Some(&after), |values, profile| {
+        for (name, text) in profile {
+            match name.as_str() {
+                "iban" => values.add_masked("iban", text, &masked_iban(text)),
+                "accountHolder" => values.add("holder", text),
+                _ => values.add(&kebab_case(name), text),
+            }
+        }
+    });
+}
+
+fn kebab_case(name: &str) -> String {
+    let mut words = String::new();
+    for letter in name.chars() {
+        if letter.is_ascii_uppercase() {
+            words.push('-');
+        }
+        words.push(letter.to_ascii_lowercase());
+    }
+    words
+}
+
+/// Only the first and the last four characters.
+fn masked_iban(iban: &str) -> String {
+    let ends = iban.get(..4).zip(iban.get(iban.len().saturating_sub(4)..));
+    ends.map(|(start, end)| format!("{start}…{end}")).unwrap_or_default()
+}
+
+fn note_venue(before: &VenueDetails, profile: &Profile, amend: &AmendVenue) {
+    let zone = before.time_zone.clone().unwrap_or_default();
+    for (field, old, new) in [
+        ("name", &before.name, &amend.name),
+        ("city", &before.city, &amend.city),
+        ("time-zone", &zone, &amend.time_zone),
+    ] {
+        audit_notes::change(field, old, new.as_ref().unwrap_or(old));
+    }
+    note_profile(profile, &amend.texts);
+}
+
 /// New texts for some fields of a profile.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ProfilePatch {
@@ -215,6 +260,7 @@ impl CatalogueService {
             texts.entry(LOCAL_LENGTH_FIELD.to_owned()).or_default();
             self.require_entry_days_within(event, RunningTime::stated(&texts)).await?;
         }
+        note_profile(&self.get_event_profile(event).await?, &texts);
         let change = ChangeProfile { by: event.by, of: ProfileOf::Event(event.id), texts };
         self.send_catalogue_update(event.by, key, self.profile_command(change, expected).await?.to_command()).await
     }
@@ -261,6 +307,10 @@ impl CatalogueService {
         if ACCOUNTING_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
             caller.require_scope(vestibule_api::rights::Scope::Money)?;
         }
+        let of = ProfileOf::Organisation(organisation);
+        let stored = self.read_profile(of).await?;
+        // This comes first, so that no failure hides a change.
+        note_profile(&stored, &texts);
         // Bank details decide where buyers send money, so changing them needs extra authorisation.
         if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
             caller.require_scope(vestibule_api::rights::Scope::Money)?;
@@ -269,18 +319,13 @@ impl CatalogueService {
             }
             self.report_bank_changes(
                 organisation,
+                &stored,
                 &texts,
                 key.step("notice").request_id(&*self.ctx.ids, organiser.user),
             )
             .await?;
         }
         let by = organiser.user;
-        let of = ProfileOf::Organisation(organisation);
-        for (field, note) in [("counterLimit", "counter-limit"), ("reductionLimit", "reduction-limit")] {
-            if let Some(limit) = texts.get(field) {
-                audit_notes::change(note, &self.read_profile(of).await?.remove(field).unwrap_or_default(), limit);
-            }
-        }
         let changes_documents = texts.contains_key("timeZone");
         let first = self.profile_command(ChangeProfile { by, of, texts }, expected).await?;
         if !changes_documents {
@@ -300,24 +345,16 @@ impl CatalogueService {
         Ok(FirstCommand::AmendProfile(AmendProfile { change, expected: expected.clone() }))
     }
 
-    /// Notes the changes in the audit log, and tells the admins. This comes first, so that no failure hides a change.
+    /// Tells the admins of a changed bank account. This comes first, so that no failure hides a change.
     async fn report_bank_changes(
         &self,
         organisation: OrganisationId,
+        stored: &Profile,
         texts: &Profile,
         request: RequestId,
     ) -> Result<(), ServiceError> {
-        let of = vec![ProfileOf::Organisation(organisation)];
-        let stored = self.ctx.cluster.read(GetProfiles(of)).await?;
-        let stored = stored.into_values().next().unwrap_or_default();
         let before = |name: &str| stored.get(name).cloned().unwrap_or_default();
         audit_notes::action("bank");
-        if let Some(holder) = texts.get("accountHolder") {
-            audit_notes::change("holder", &before("accountHolder"), holder);
-        }
-        if let Some(iban) = texts.get("iban") {
-            audit_notes::iban(&before("iban"), iban);
-        }
         if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.get(*name).is_some_and(|it| *it != before(name))) {
             let digits = texts.get("iban").or(stored.get("iban")).and_then(|it| it.as_bytes().last_chunk().copied());
             let notice = AccountNotice::BankAccountChanged(organisation, digits.unwrap_or(*b"----"));
@@ -343,10 +380,9 @@ impl CatalogueService {
         check_line("city", city.as_deref().unwrap_or_default())?;
         let expected_digest = change.expected_digest.or(Some(venue_digest(&before, &profile)));
         let texts = validate(VENUE_PROFILE_FIELDS, &texts)?;
-        Ok(Some((
-            before.time_zone,
-            AmendVenue { by: caller.user, venue, expected_digest, name, city, time_zone: zone, texts },
-        )))
+        let amend = AmendVenue { by: caller.user, venue, expected_digest, name, city, time_zone: zone, texts };
+        note_venue(&before, &profile, &amend);
+        Ok(Some((before.time_zone, amend)))
     }
 
     /// Updates a venue in one command.
@@ -366,6 +402,8 @@ impl CatalogueService {
         organiser.require_owner(organisation)?;
 
         let amend = AmendVenue { by: organiser.user, venue, expected_digest, name, city, time_zone: zone, texts };
+        let (before, profile) = self.get_own_venue(caller, venue).await?;
+        note_venue(&before, &profile, &amend);
         // A venue's time zone is also the organisation's default.
         let scope = if amend.time_zone.is_some() { DocumentScope::Organisation } else { DocumentScope::Venue(venue) };
         let request = key.request_id(&*self.ctx.ids, organiser.user);

@@ -11,6 +11,7 @@ pub(super) mod orders;
 mod organisations;
 mod service;
 pub(super) mod settings;
+pub(super) mod settings_notes;
 mod showtime_settings;
 mod showtimes;
 pub(super) mod tax_terms;

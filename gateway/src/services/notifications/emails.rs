@@ -3,6 +3,7 @@
 
 use super::service::NotificationService;
 use crate::common::audit_notes;
+use crate::common::audit_values::{Item, note_changes};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::optimistic::retry_on_conflict;
@@ -102,7 +103,14 @@ impl NotificationService {
         template: Option<&EmailTemplate>,
     ) -> Result<WriteResult<()>, ServiceError> {
         audit_notes::action("mail-template");
-        let own = template.filter(|template| **template != EmailTemplate::usual(kind, language));
+        let usual = EmailTemplate::usual(kind, language);
+        let before = self.get_notification_settings(caller).await?.wording(kind, language);
+        let email = Item::named(&format!("{}, {}", kind.name(), language.code()));
+        note_changes(Some(&before), Some(template.unwrap_or(&usual)), |values, EmailTemplate { subject, text }| {
+            values.add_for(&email, "subject", subject);
+            values.add_for(&email, "text", text);
+        });
+        let own = template.filter(|template| **template != usual);
         self.update_organisation_setting(
             caller,
             key,
@@ -158,6 +166,9 @@ impl NotificationService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let colour =
             parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "expected a hex colour such as #ffc72c"))?;
+        let before = self.get_notification_settings(caller).await?.colour;
+        let hex = |[red, green, blue]: [u8; 3]| format!("#{red:02x}{green:02x}{blue:02x}");
+        audit_notes::change("colour", hex(before), hex(colour));
         let command = OrganisationSettings::with_colour(caller.organiser()?.organisation()?, expected_version, colour);
         let written = self.update_organisation_setting(caller, key, command).await?;
         self.ctx.event_cache.evict_all();

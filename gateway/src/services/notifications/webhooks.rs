@@ -2,6 +2,7 @@
 
 use super::service::NotificationService;
 use crate::common::audit_notes;
+use crate::common::audit_values::{AuditValues, MASK, note_changes};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::optimistic::retry_on_conflict;
@@ -28,6 +29,8 @@ use vestibule_notifications::{
 const LOG_LEN: usize = 100;
 /// How often a request polls for the result of a test webhook.
 const TEST_POLL_INTERVAL: Duration = Duration::from_millis(200);
+/// The length from which the audit log takes a segment of a URL's path for a token.
+const TOKEN_LEN_MIN: usize = 16;
 
 /// A partial update of an endpoint. `None` fields are unchanged.
 #[derive(Debug, Clone, Default)]
@@ -71,6 +74,28 @@ fn check_flow(flow: WebhookFlow) -> Result<(), ServiceError> {
         }
     }
     Ok(())
+}
+
+fn describe_endpoint(values: &mut AuditValues, endpoint: &Endpoint) {
+    values.add_masked("url", &endpoint.url, &masked_url(&endpoint.url));
+    values.add("events", &endpoint.events);
+    values.add("enabled", endpoint.off.is_none());
+    values.add_masked("secret", &endpoint.secret.0, MASK);
+}
+
+fn describe_flow(values: &mut AuditValues, flow: &WebhookFlow) {
+    let WebhookFlow { is_ordered_per_order, per_second, max_connections } = flow;
+    values.add("ordered", is_ordered_per_order);
+    values.add("per-second", per_second);
+    values.add("connections", max_connections);
+}
+
+/// A URL without the parts in which receivers put tokens: the credentials, the query and long segments of the path.
+fn masked_url(url: &str) -> String {
+    let Ok(url) = url::Url::parse(url) else { return MASK.to_owned() };
+    let path: Vec<&str> = url.path().split('/').map(|it| if it.len() < TOKEN_LEN_MIN { it } else { MASK }).collect();
+    let query = url.query().map(|_| format!("?{MASK}")).unwrap_or_default();
+    format!("{}{}{query}", url.origin().ascii_serialization(), path.join("/"))
 }
 
 /// A non-zero short form of a request id, stored in an endpoint to detect retries.
@@ -136,6 +161,7 @@ impl NotificationService {
         let applied = self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), made.stored(organisation.id)).await?;
         let written = applied.into_write_result(None, |_| Ok(made))?;
         audit_notes::created(endpoint_name(id));
+        note_changes(None, Some(&written.value), describe_endpoint);
         wait_for_relay_cache_expiry().await;
         Ok(written)
     }
@@ -158,7 +184,9 @@ impl NotificationService {
             after.version = expected_version.unwrap_or(before.version);
             let command = after.stored(caller.organiser()?.organisation()?);
             let applied = self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), command).await?;
-            applied.into_write_result(None, |_| Ok(after))
+            let written = applied.into_write_result(None, |_| Ok(after))?;
+            note_changes(Some(&before), Some(&written.value), describe_endpoint);
+            Ok::<_, ServiceError>(written)
         };
         if expected_version.is_some() { attempt(0).await } else { retry_on_conflict(attempt).await }
     }
@@ -204,11 +232,14 @@ impl NotificationService {
         let endpoint = self.get_webhook_endpoint(caller, name).await?.id;
         retry_on_conflict(|_| async {
             let organisation = self.get_notification_settings(caller).await?;
-            let mut flow = organisation.webhook_flow(endpoint);
+            let before = organisation.webhook_flow(endpoint);
+            let mut flow = before;
             change(&mut flow);
             check_flow(flow)?;
             let command = flow.stored(organisation.id, endpoint, Some(organisation.webhook_flow_version(endpoint)));
-            self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await
+            self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await?;
+            note_changes(Some(&before), Some(&flow), describe_flow);
+            Ok::<_, ServiceError>(())
         })
         .await?;
         wait_for_relay_cache_expiry().await;
@@ -240,6 +271,7 @@ impl NotificationService {
     pub(crate) async fn delete_webhook_endpoint(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
         audit_notes::action("webhook-delete");
         let endpoint = self.get_webhook_endpoint(caller, name).await?;
+        note_changes(Some(&endpoint), None, describe_endpoint);
         // Drop the deliveries first, so that a partly failed call can be retried. Messages dead-lettered in between are
         // discarded when they become due.
         self.retry_or_drop_in_all_groups(WEBHOOKS, Lanes::Of(endpoint.id), DeadLetterAction::Drop).await?;

@@ -1,6 +1,7 @@
 //! Team management: an organisation's members, invitations and staff sessions.
 
 use super::service::OrganisationService;
+use crate::common::audit_values::{AuditValues, Item};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::secret::RawSecret;
@@ -40,6 +41,37 @@ pub(crate) struct Membership {
     pub(crate) role: MemberRole,
 }
 
+/// The engine's audit entry for a role or the retention period has only the new value. This second entry has both.
+struct ChangeEntry {
+    action: &'static str,
+    subjects: Vec<String>,
+    before: AuditValues,
+    after: AuditValues,
+}
+
+impl ChangeEntry {
+    /// `None` unless `change` gives a member another role, or the team another retention period.
+    fn of(team: &Team, change: &TeamChange) -> Option<Self> {
+        let mut before = AuditValues::default();
+        let mut after = AuditValues::default();
+        match *change {
+            TeamChange::SetRank(user, role) => {
+                let member = team.members.get(&user).filter(|member| member.rank != role)?;
+                let item = Item::named(&member.name);
+                before.add_for(&item, "role", member.rank.as_str());
+                after.add_for(&item, "role", role.as_str());
+                Some(Self { action: "role-change", subjects: vec![user.to_string()], before, after })
+            }
+            TeamChange::SetRetention(months) if months != team.retention_months => {
+                before.add("retention", team.retention_months);
+                after.add("retention", months);
+                Some(Self { action: "retention-change", subjects: Vec::new(), before, after })
+            }
+            _ => None,
+        }
+    }
+}
+
 impl OrganisationService {
     /// The caller as recorded in the audit log, and their role if they are a member.
     pub(crate) async fn audit_actor(&self, caller: Caller) -> Result<(Actor, Option<MemberRole>), ServiceError> {
@@ -75,8 +107,19 @@ impl OrganisationService {
     /// Changes the members, roles, API keys or retention period of the caller's organisation.
     pub(crate) async fn change_team(&self, caller: Caller, change: TeamChange) -> Result<(), ServiceError> {
         let scope = if matches!(change, TeamChange::SetRetention(_)) { Scope::Privacy } else { Scope::Team };
-        self.send_team_change(caller.require_scope(scope)?.organisation()?, self.audit_actor(caller).await?.0, change)
-            .await
+        let organisation = caller.require_scope(scope)?.organisation()?;
+        let by = self.audit_actor(caller).await?.0;
+        let mut entry = None;
+        if matches!(change, TeamChange::SetRank(..) | TeamChange::SetRetention(_)) {
+            entry = ChangeEntry::of(&*self.ctx.cluster.read(GetTeam(organisation)).await?, &change);
+        }
+        let send = self.send_team_change(organisation, by, change);
+        let Some(ChangeEntry { action, subjects, before, after }) = entry else { return send.await };
+        let send_and_note = async move {
+            before.note_changes_to(&after);
+            send.await
+        };
+        self.audited(caller, organisation, (action, subjects), Box::pin(send_and_note)).await
     }
 
     pub(in crate::services) async fn send_team_change(

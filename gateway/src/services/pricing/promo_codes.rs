@@ -2,14 +2,16 @@
 
 use super::service::PricingService;
 use super::ticket_types::find_by_name;
+use crate::cache::Showtime;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::settings_notes::note_promo_code;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_engine::{
     GetPromoCodes, PRICE_MAX, Patch, PromoCode, PromoCodeView, PromoEffect, PromoLimits, PromoSettings, PromoValue,
-    RequestId, SettingsChange, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
+    RequestId, SettingsChange, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId, TypeSettings,
 };
 
 /// A code of a showtime with the types `from`, for one with the types `to`. `None` if that lacks the type it unlocks.
@@ -38,6 +40,19 @@ pub(in crate::services) fn limits_for_other_types(
     copy
 }
 
+/// A code before a change, with the ticket types that it may name.
+struct StoredCode {
+    /// `None` if the showtime lacks the code.
+    settings: Option<PromoSettings>,
+    types: Vec<TypeSettings>,
+}
+
+impl StoredCode {
+    fn note_change(&self, showtime: &Showtime, code: &str, after: Option<&PromoSettings>) {
+        note_promo_code(showtime, &self.types, code, self.settings.as_ref(), after);
+    }
+}
+
 impl PricingService {
     /// The codes of a showtime of the caller's organisation, in alphabetical order.
     pub(crate) async fn list_promo_codes(
@@ -58,12 +73,13 @@ impl PricingService {
         promo: &PromoCode,
         limits: &PromoLimits,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (organiser, _) = self.ctx.get_own_showtime(caller, id).await?;
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         self.check_effect(id, promo.effect).await?;
         let request = key.step("limits").request_id(&*self.ctx.ids, organiser.user);
         let change = ShowtimeChange::LimitedPromoCode(promo.clone(), limits.clone());
+        let stored = self.read_code(id, &promo.code).await?;
         let written = self.ctx.change_showtime(id, request, vec![change]).await?;
-        audit_notes::change("promo-code", "", promo.code.as_str());
+        stored.note_change(&showtime, &promo.code, Some(&PromoSettings::new(promo, Some(limits))));
         Ok(written)
     }
 
@@ -75,9 +91,12 @@ impl PricingService {
         code: &str,
         settings: &PromoSettings,
     ) -> Result<(), ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         self.check_effect(id, settings.effect).await?;
-        self.change_code(id, code, SettingsChange::CreatePromoCode(code.to_owned(), settings.clone())).await
+        let stored = self.read_code(id, code).await?;
+        self.change_code(id, SettingsChange::CreatePromoCode(code.to_owned(), settings.clone())).await?;
+        stored.note_change(&showtime, code, Some(settings));
+        Ok(())
     }
 
     /// Changes some settings of an existing code.
@@ -88,29 +107,43 @@ impl PricingService {
         code: &str,
         patch: &Patch<PromoValue>,
     ) -> Result<(), ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         for value in &patch.values {
             if let PromoValue::Effect(effect) = value {
                 self.check_effect(id, *effect).await?;
             }
         }
-        self.change_code(id, code, SettingsChange::PromoCode(code.to_owned(), patch.clone())).await
+        let stored = self.read_code(id, code).await?;
+        self.change_code(id, SettingsChange::PromoCode(code.to_owned(), patch.clone())).await?;
+        let after = stored.settings.as_ref().map(|it| Patch::new(patch.values.clone()).apply(it)).transpose()?;
+        stored.note_change(&showtime, code, after.as_ref());
+        Ok(())
     }
 
     /// Ends a code now, unless the showtime lacks it or it has ended.
     pub(crate) async fn end_promo_code(&self, caller: Caller, id: ShowtimeId, code: &str) -> Result<(), ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let stored = self.read_code(id, code).await?;
         // The audit log must not name a text that is no code.
-        if !self.list_promo_codes(caller, id).await?.iter().any(|it| it.promo.code == code) {
-            return Ok(());
-        }
+        let Some(mut after) = stored.settings.clone() else { return Ok(()) };
         audit_notes::action("promo-code-end");
-        self.change_code(id, code, SettingsChange::EndPromoCode(code.to_owned())).await
+        let now = self.ctx.clock.now();
+        self.change_code(id, SettingsChange::EndPromoCode(code.to_owned())).await?;
+        after.until = Some(after.until.map_or(now, |until| until.min(now)));
+        stored.note_change(&showtime, code, Some(&after));
+        Ok(())
     }
 
-    async fn change_code(&self, id: ShowtimeId, code: &str, change: SettingsChange) -> Result<(), ServiceError> {
-        self.ctx.change_settings(id, RequestId(self.ctx.ids.draw()), change).await?;
-        audit_notes::change("promo-code", "", code);
-        Ok(())
+    async fn read_code(&self, id: ShowtimeId, code: &str) -> Result<StoredCode, ServiceError> {
+        let view = self.ctx.read_settings(id).await?;
+        let all = self.ctx.cluster.read(GetPromoCodes(id)).await?;
+        let found = all.iter().find(|it| it.promo.code == code);
+        let settings = found.map(|it| PromoSettings::new(&it.promo, view.promo_limits.get(code)));
+        Ok(StoredCode { settings, types: view.settings.types })
+    }
+
+    async fn change_code(&self, id: ShowtimeId, change: SettingsChange) -> Result<(), ServiceError> {
+        self.ctx.change_settings(id, RequestId(self.ctx.ids.draw()), change).await.map(drop)
     }
 
     /// The engine checks this too, but its messages name its own fields.

@@ -3,14 +3,14 @@
 use super::service::PricingService;
 use super::ticket_type_spec::TicketTypeSpec;
 use crate::cache::Showtime;
-use crate::common::audit_notes;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::{IdempotencyKey, step};
+use crate::services::context::settings_notes::note_types;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_engine::{
-    GetPricingOptions, Money, Patch, Refusal, RequestId, SettingValue, SettingsChange, ShowtimeChange, ShowtimeId,
-    TaxRate, TicketType, TicketTypeId, TypeSettings,
+    GetPricingOptions, Patch, Refusal, RequestId, SettingValue, SettingsChange, ShowtimeChange, ShowtimeId, TaxRate,
+    TicketType, TicketTypeId, TypeSettings,
 };
 
 /// How often a change of one type is sent while other types keep changing.
@@ -26,19 +26,6 @@ pub(in crate::services) fn find_by_name(types: &[TicketType], name: &str) -> Opt
 fn resolve_settings(showtime: &Showtime, specs: &[TicketTypeSpec]) -> Result<Vec<TypeSettings>, ServiceError> {
     let types = TicketTypeSpec::resolve_all(specs, &showtime.layout.map, showtime.info.currency)?;
     Ok(specs.iter().zip(types).map(|(spec, it)| spec.settings(it)).collect())
-}
-
-fn note_price_changes(showtime: &Showtime, before: &[TypeSettings], after: &[TypeSettings]) {
-    let currency = showtime.info.currency;
-    for (old, new) in before.iter().zip(after) {
-        let prices = old.ticket_type.prices.iter().zip(&new.ticket_type.prices);
-        for (category, (&from, &to)) in showtime.layout.map.categories.iter().zip(prices) {
-            if let (Some(from), Some(to)) = (from, to) {
-                let [from, to] = [from, to].map(|amount| Money { amount, currency });
-                audit_notes::price(&format!("{}, {}", new.ticket_type.name, category.name), from, to);
-            }
-        }
-    }
 }
 
 impl PricingService {
@@ -62,7 +49,7 @@ impl PricingService {
         let request = step(key.request_id(&*self.ctx.ids, organiser.user), "limits");
         let change = ShowtimeChange::for_types(version, after.clone());
         let written = self.ctx.change_showtime(id, request, vec![change]).await?;
-        note_price_changes(&showtime, &before, &after);
+        note_types(&showtime, &before, &after);
         Ok(written)
     }
 
@@ -94,7 +81,7 @@ impl PricingService {
                 Err(ServiceError::Refused { refusal: Refusal::EditConflict, .. }) => continue,
                 written => written?,
             };
-            note_price_changes(&showtime, &before.types, &after);
+            note_types(&showtime, &before.types, &after);
             return Ok(());
         }
         Err(Refusal::EditConflict.into())

@@ -2,17 +2,17 @@
 
 use super::party::{drop_echoed_fields, parse_party, parse_postal_address};
 use super::service::{CONCURRENCY, ReceiptService};
-use crate::common::audit_notes;
+use crate::common::audit_values::{AuditValues, note_changes};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::services::context::jobs::{DocumentScope, Task, require_applied};
+use crate::services::context::settings_notes::note_settings;
 use crate::services::context::tax_terms::{OrganisationTax, TAX_SETTING};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
-use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, GetPricingOptions, GetTaxGaps, InGroup, Job, Millis,
@@ -59,7 +59,9 @@ impl ReceiptService {
             &terms.terms.address,
         );
         let note = terms.exemption_note.trim().to_owned();
-        let value = Some(Secret(serde_json::to_string(&parse_terms(terms)?).map_err(ServiceError::internal)?));
+        let terms = parse_terms(terms)?;
+        note_changes(before.as_ref(), Some(&terms), describe_terms);
+        let value = Some(Secret(serde_json::to_string(&terms).map_err(ServiceError::internal)?));
         if before.is_some_and(|before| before.exemption_note != note) {
             self.ctx.freeze_documents(organisation, DocumentScope::Organisation).await?;
         }
@@ -191,11 +193,21 @@ impl ReceiptService {
             return Err(out_of_bounds("exemptionNote", "rate 0 requires the reason for the exemption"));
         }
         self.ctx.freeze_documents(showtime.info.organisation, DocumentScope::Event(showtime.info.event)).await?;
-        let [before, after] = [before.tax_rate, after.tax_rate]
-            .map(|it| it.map(|it| TaxPercent::from(it).to_string()).unwrap_or_default());
-        audit_notes::change("tax-rate", before, after);
+        note_settings(&showtime, &before, &after);
         self.ctx.change_settings(id, key.request_id(&*self.ctx.ids, caller.user), SettingsChange::Showtime(patch)).await
     }
+}
+
+fn describe_terms(values: &mut AuditValues, tax: &OrganisationTax) {
+    // The text of the address is made from the postal address.
+    let OrganisationTax { terms, exemption_note, postal_address: _ } = tax;
+    let TaxTerms { seller, address, tax_id, prefix, rate } = terms;
+    values.add("seller", seller);
+    values.add("address", address);
+    values.add("tax-id", tax_id);
+    values.add("prefix", prefix);
+    values.add("tax-rate", rate);
+    values.add("exemption-note", exemption_note);
 }
 
 /// The directory does not validate settings, so this must refuse everything that a shard would refuse.

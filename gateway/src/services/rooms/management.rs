@@ -3,10 +3,12 @@
 //! The directory has a room's settings, and the run's group has its queue. If a call is interrupted between the two,
 //! the next lookup creates the missing run, and a run that nobody purges reaches its purge deadline.
 
+use super::options::note_options;
 use super::room::Room;
 use super::service::RoomService;
 use super::settings::{changed_settings, new_room, new_run, queue_patch, run_patch};
 use crate::common::audit_notes;
+use crate::common::audit_values::{AuditValues, note_changes};
 use crate::common::error::{ServiceError, no_such_room, no_such_ticket};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::optimistic::retry_on_conflict;
@@ -17,12 +19,35 @@ use std::sync::Arc;
 use vestibule_api::bodies::rooms::{RoomInput, RoomRunInput};
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_engine::{
-    ChangeRoom, DirectoryCommand, GetRooms, OrganisationId, Outcome, PurgeShowtime, Refusal, RequestId, RoomChange,
-    RoomId, RoomRecord, RoomSecret, SettingsChange, ShardCommand, ShowtimeId, TicketId,
+    Admission, ChangeRoom, DirectoryCommand, GetRooms, OrganisationId, Outcome, PurgeShowtime, Refusal, RequestId,
+    RoomChange, RoomId, RoomRecord, RoomSecret, RoomSettings, Sale, SettingsChange, ShardCommand, ShowtimeId, TicketId,
 };
 
 /// A room after a write. The index is that of the run's group, or 0.
 type Written = Result<WriteResult<Arc<Room>>, ServiceError>;
+
+fn describe_settings(values: &mut AuditValues, settings: &RoomSettings) {
+    let RoomSettings { name, return_urls, idle_timeout, fails_open, binds_address } = settings;
+    values.add("name", name);
+    values.add("return-urls", return_urls);
+    values.add("idle", idle_timeout);
+    values.add("fail-open", fails_open);
+    values.add("bind-address", binds_address);
+}
+
+/// A room's input sets no other part of its sale.
+fn describe_queue(values: &mut AuditValues, sale: &Sale) {
+    let Admission { rate_per_minute, active_max, claim_ttl, session_ttl } = sale.admission;
+    values.add("method", sale.method.to_string());
+    values.add("prequeue", sale.prequeue_at);
+    values.add("opens", sale.opens_at);
+    values.add("closes", sale.closes_at);
+    values.add("rate", rate_per_minute);
+    values.add("active", active_max);
+    values.add("claim", claim_ttl);
+    values.add("session", session_ttl);
+    values.add("session-total", sale.hold_total_max);
+}
 
 impl RoomService {
     /// Creates a room and its first run.
@@ -99,11 +124,16 @@ impl RoomService {
                 }
                 written => written?.index,
             };
+            note_changes(Some(&room.sale), Some(&sale), describe_queue);
         }
-        let change = RoomChange::Update { expected_version: Some(expected), settings, sale };
+        let change =
+            RoomChange::Update { expected_version: Some(expected), settings: settings.clone(), sale: sale.clone() };
         let WriteResult { value: version, replayed, .. } =
             self.send_change(request, (before.organisation, id), change).await?;
+        note_changes(Some(&before.settings), Some(&settings), describe_settings);
+        note_changes(Some(&room.sale), Some(&sale), describe_queue);
         self.store_options((before.organisation, id), version, input).await?;
+        note_options(&room.options, input);
         let after = self.read_room(id, Linearizable).await?;
         if after.ends_at() > now {
             self.provision_run(&after).await?;

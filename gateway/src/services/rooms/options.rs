@@ -1,6 +1,8 @@
 //! A room's switches that only gateways read. One setting of the organisation stores them for all its rooms.
 
 use super::service::RoomService;
+use crate::common::audit_notes;
+use crate::common::audit_values::AuditValue;
 use crate::common::error::ServiceError;
 use crate::common::optimistic::retry_on_conflict;
 use std::collections::BTreeMap;
@@ -19,6 +21,16 @@ type Stored = BTreeMap<u64, BTreeMap<String, (u64, bool)>>;
 fn given(input: &RoomInput) -> [Option<bool>; 5] {
     let is_open_ended = input.closes_at.map(|end| end.is_none());
     [input.enabled, input.renew_on_activity, input.cross_site_cookie, input.auto_admit, is_open_ended]
+}
+
+/// Notes the switches that the input changes.
+pub(super) fn note_options(before: &RoomOptions, input: &RoomInput) {
+    let RoomOptions { enabled, renew_on_activity, cross_site_cookie, auto_admit, is_open_ended } = *before;
+    let fields = ["enabled", "renew-on-activity", "cross-site-cookie", "auto-admit", "open-ended"];
+    let stored = [Some(enabled), Some(renew_on_activity), Some(cross_site_cookie), Some(auto_admit), is_open_ended];
+    for ((field, old), new) in fields.into_iter().zip(stored).zip(given(input)) {
+        audit_notes::change(field, old.audit_text(), new.or(old).audit_text());
+    }
 }
 
 impl RoomService {

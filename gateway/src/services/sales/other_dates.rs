@@ -3,10 +3,11 @@
 use super::batches::{BATCH_LEN, Change, Completion, JOB_DATES_MAX, run_long_change_until};
 use super::copy_settings::fingerprint_values;
 use super::date_settings::{CONCURRENCY, DateSettings};
-use super::differences::{Comparison, Difference};
+use super::differences::{Comparison, Difference, Fact, Facts};
 use super::omitted_dates::OmittedDates;
 use super::runs::RunService;
 use super::settings::Setting;
+use crate::common::audit_values::MASK;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::{audit_notes, effects};
 use crate::services::context::jobs::{LongChange, SettingsCopy, Task, job_number};
@@ -14,8 +15,10 @@ use crate::tokens::Caller;
 use futures::{StreamExt, stream};
 use std::collections::{BTreeMap, BTreeSet};
 use tokio::time::{Instant, timeout_at};
+use vestibule_api::convert::time::time_text;
 use vestibule_api::rights::Scope;
-use vestibule_engine::{JobOption, Refusal, RequestId, ShowtimeId, fingerprint};
+use vestibule_engine::{JobOption, Refusal, RequestId, SeatId, ShowtimeId, fingerprint};
+use vestibule_web::{Language, Words};
 
 /// The most dates that one preview compares. A job can name them and their source.
 pub(crate) const PREVIEWED_MAX: usize = JOB_DATES_MAX - 1;
@@ -73,6 +76,39 @@ impl DifferingSetting {
         let values: Vec<_> = self.dates.iter().map(|(id, it)| (id, &it.current, &it.new)).collect();
         format!("{:016x}", fingerprint(&[format!("{values:?}").as_bytes()]) as u64)
     }
+}
+
+impl Fact {
+    /// A setting's value as text, for the API and the audit log.
+    pub(crate) fn describe_all(facts: &Facts, describe_seats: impl Fn(&[SeatId]) -> String) -> String {
+        let parts = facts.iter().map(|(label, fact)| {
+            let value = match fact {
+                Self::Text(text) => text.clone(),
+                Self::Number(number) => number.to_string(),
+                Self::Money(it) => format!("{} {}", it.amount, it.currency),
+                Self::Time(at) => time_text(*at),
+                Self::Span(span) => format!("{} s", span.0 / 1_000),
+                Self::Flag(is_on) => is_on.to_string(),
+                Self::Word(key) => Words::of(Language::English).word(key),
+                Self::Seats(seats) => describe_seats(seats),
+            };
+            if label.is_empty() { value } else { format!("{label}: {value}") }
+        });
+        Vec::from_iter(parts).join(", ")
+    }
+}
+
+/// The audit log masks the shared code, and only counts seats.
+fn describe_facts(setting: &str, facts: &Facts) -> String {
+    let mut facts = facts.clone();
+    for (_, fact) in &mut facts {
+        if setting == Setting::SharedCode.name()
+            && let Fact::Text(code) = fact
+        {
+            MASK.clone_into(code);
+        }
+    }
+    Fact::describe_all(&facts, |seats| format!("{} seats", seats.len()))
 }
 
 impl RunService {
@@ -139,13 +175,18 @@ impl RunService {
         // If the source changes after this, either the comparison or the batches notice it.
         let source = DateSettings::read(&self.ctx, id).await?;
         let settings = self.list_differences(caller, id, previewed).await?;
-        let Pending { names, ids } = Pending::of(request, settings)?;
+        let Pending { names, ids } = Pending::of(request, &settings)?;
         if names.is_empty() {
             return Ok(CopyResult::Finished(self.list_remaining(caller, id, request).await?));
         }
         let is_for_all_dates = matches!(targets, Targets::All);
         let is_long = is_for_all_dates || ids.len() > BATCH_LEN;
         audit_notes::change("copied", "", Vec::from_iter(names.iter().map(String::as_str)).join(", ").as_str());
+        for DifferingSetting { name, dates } in settings.iter().filter(|it| names.contains(&it.name)) {
+            for (_, it) in dates.iter().filter(|(date, it)| it.is_possible && ids.contains(date)) {
+                audit_notes::copied(name, &describe_facts(name, &it.current), &describe_facts(name, &it.new));
+            }
+        }
         let event = source.record.event;
         let task = if is_long {
             let values = fingerprint_values(&self.ctx, &source, &names);
@@ -214,7 +255,7 @@ struct Pending {
 }
 
 impl Pending {
-    fn of(request: &CopyRequest, settings: Vec<DifferingSetting>) -> Result<Self, ServiceError> {
+    fn of(request: &CopyRequest, settings: &[DifferingSetting]) -> Result<Self, ServiceError> {
         let is_for_all_dates = matches!(request.targets, Targets::All);
         let mut pending = Self { names: BTreeSet::new(), ids: BTreeSet::new() };
         for setting in settings {
@@ -228,7 +269,7 @@ impl Pending {
                 return Err(ServiceError::ShowtimeChanged);
             }
             pending.ids.extend(ids);
-            pending.names.insert(setting.name);
+            pending.names.insert(setting.name.clone());
         }
         // A setting that no longer differs in the preview may still differ on later dates.
         if is_for_all_dates && pending.names.len() < request.versions.len() {

@@ -11,12 +11,10 @@ use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::{check_lines, check_name};
 use crate::services::catalogue::payee::payee_from_profile;
+use crate::services::context::settings_notes::note_settings;
 use vestibule_api::convert::time::time_text;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{
-    GetProfiles, Millis, OFFER_TTL_MAX, OrganisationId, PassTerms, ProfileOf, SettingsView, ShowtimeSettings,
-    TransferPolicy,
-};
+use vestibule_engine::{GetProfiles, Millis, OFFER_TTL_MAX, OrganisationId, ProfileOf, SettingsView, ShowtimeSettings};
 
 impl SalesService {
     /// Whether an organisation can receive bank transfers.
@@ -120,33 +118,5 @@ pub(super) fn note_change(showtime: &Showtime, before: &SettingsView, after: &Sh
     for it in price_changes(&before.availability, &before.settings.phases, &after.phases) {
         audit_notes::price(&it.name, it.before, it.after);
     }
-    let before = &before.settings;
-    for (band, (old, new)) in showtime.layout.map.categories.iter().zip(before.prices.iter().zip(&after.prices)) {
-        audit_notes::price(&band.name, *old, *new);
-    }
-    audit_notes::time("opens", before.opens_at, after.opens_at);
-    audit_notes::time("closes", before.closes_at, after.closes_at);
-    let note =
-        |field: &str, text: fn(&ShowtimeSettings) -> String| audit_notes::change(field, text(before), text(after));
-    note("rate", |it| it.rate_per_minute.to_string());
-    note("active", |it| it.active_max.to_string());
-    note("hold", |it| (it.hold_ttl.0 / 1_000).to_string());
-    note("per-order", |it| it.seats_per_hold_max.to_string());
-    note("per-buyer", |it| it.seats_per_buyer_max.to_string());
-    note("pass-terms", |it| describe_pass_terms(it.pass_terms()));
-    note("shared-code", |it| it.shared_code.as_ref().map(|code| code.text.clone()).unwrap_or_default());
-    note("shared-code-orders", |it| {
-        it.shared_code().and_then(|code| code.orders_max).map(|max| max.to_string()).unwrap_or_default()
-    });
-}
-
-/// The terms in the words of the API.
-fn describe_pass_terms(terms: PassTerms) -> String {
-    let transfers = match terms.transfers {
-        TransferPolicy::Always => "always".to_owned(),
-        TransferPolicy::FromHours(hours) => format!("{hours}h"),
-        _ => "never".to_owned(),
-    };
-    let codes = terms.code_hours.map_or("at once".to_owned(), |hours| format!("{hours}h"));
-    format!("transfers {transfers}, codes {codes}, names {}", if terms.checks_names { "on" } else { "off" })
+    note_settings(showtime, &before.settings, after);
 }

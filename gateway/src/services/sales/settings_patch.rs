@@ -100,7 +100,6 @@ async fn write(
     let before = &read.settings;
     let after = Patch::new(patch.values.clone()).apply(before)?;
     check_change(sales, showtime, before, &after).await?;
-    note_change(showtime, read, &after);
 
     let sets_opening = patch.values.iter().any(|it| matches!(it, SettingValue::OpensAt(_)));
     let sets_pass_terms = patch.values.iter().any(is_pass_term);
@@ -108,7 +107,9 @@ async fn write(
     if sets_pass_terms {
         store_start(ctx, id).await?;
     }
+    let adjusted = Patch::new(patch.values.clone()).apply(before)?;
     let written = ctx.change_settings(id, request, SettingsChange::Showtime(patch)).await?;
+    note_change(showtime, read, &adjusted);
 
     let view = ctx.read_settings(id).await?;
     let stored = &view.settings;

@@ -12,6 +12,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
 use crate::services::context::Context;
 use crate::services::context::jobs::{Publication, RoundPlan, Task, TourPlan};
+use crate::services::context::settings_notes::note_round;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
@@ -143,12 +144,7 @@ impl TourService {
         let written = self.ctx.change_settings(round, request, SettingsChange::Round(patch.clone())).await?;
         // The tour is read from the status of its first round.
         first_round.record_change(written.index);
-        for value in &patch.values {
-            if let RoundValue::TourSeatsMax(after) = *value {
-                let text_of = |max: Option<u32>| max.map(|max| max.to_string()).unwrap_or_default();
-                audit_notes::change("per-buyer", text_of(before.tour_seats_max), text_of(after));
-            }
-        }
+        note_round(&before, &Patch::new(patch.values.clone()).apply(&before)?);
         Ok(written)
     }
 

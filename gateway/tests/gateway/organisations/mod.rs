@@ -2,6 +2,7 @@
 
 mod api_clients;
 mod audit_log;
+mod audit_values;
 mod key_owners;
 mod organiser_access;
 mod role_pages;
