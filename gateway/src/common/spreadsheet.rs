@@ -2,9 +2,13 @@
 
 use super::error::ServiceError;
 use jiff::civil::Date;
-use rust_xlsxwriter::{DocProperties, ExcelDateTime, Format, Workbook, XlsxError};
-use vestibule_engine::{Money, Timestamp};
+use rust_xlsxwriter::{DocProperties, ExcelDateTime, Format, Workbook, XlsxError, cell_autofit_width};
+use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_engine::{Money, TaxRate, Timestamp};
 use vestibule_web::{Language, minor_digits};
+
+/// The widest column that Excel accepts, in pixels.
+const COLUMN_WIDTH_MAX: u32 = 1_790;
 
 /// The content of one cell.
 #[derive(Debug, Clone, PartialEq)]
@@ -12,7 +16,24 @@ pub(crate) enum Cell {
     Text(String),
     Number(i64),
     Money(Money),
+    /// In percent.
+    Rate(TaxRate),
     Day(Date),
+}
+
+impl Cell {
+    /// The pixels that the cell needs as it is displayed. A number or date that does not fit shows as `###`, so those get
+    /// room for a wider font.
+    fn width(&self) -> u32 {
+        let shown = match self {
+            Self::Text(text) => return text.lines().map(cell_autofit_width).max().unwrap_or(0),
+            Self::Number(number) => number.to_string(),
+            Self::Money(money) => decimal(*money),
+            Self::Rate(rate) => TaxPercent::from(*rate).to_string(),
+            Self::Day(day) => day.to_string(),
+        };
+        9 * shown.len() as u32 + 12
+    }
 }
 
 /// A table with column headers.
@@ -71,6 +92,7 @@ impl Table {
                 Cell::Text(text) => escape_formulas(text, char::from(delimiter)),
                 Cell::Number(number) => number.to_string(),
                 Cell::Money(money) => decimal(*money).replace('.', point),
+                Cell::Rate(rate) => TaxPercent::from(*rate).to_string().replace('.', point),
                 Cell::Day(day) => day.to_string(),
             }))?;
         }
@@ -101,6 +123,7 @@ impl Table {
                         let value = amount.amount as f64 / 10_f64.powi(digits as i32);
                         sheet.write_number_with_format(row, column, value, &money[digits as usize % money.len()])?
                     }
+                    Cell::Rate(rate) => sheet.write_number(row, column, f64::from(rate.0) / 1_000.0)?,
                     Cell::Day(date) => {
                         let date =
                             ExcelDateTime::from_ymd(date.year().unsigned_abs(), date.month() as u8, date.day() as u8)?;
@@ -109,7 +132,13 @@ impl Table {
                 };
             }
         }
-        sheet.autofit();
+        // The library's `autofit` ignores number formats.
+        for (column, head) in (0_u16..).zip(&self.heads) {
+            let cells = self.rows.iter().filter_map(|row| row.get(usize::from(column)));
+            let bold_width = cell_autofit_width(head) * 9 / 8;
+            let width = cells.map(Cell::width).fold(bold_width, u32::max);
+            sheet.set_column_width_pixels(column, width.min(COLUMN_WIDTH_MAX))?;
+        }
         workbook.save_to_buffer()
     }
 }

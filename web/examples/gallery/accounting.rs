@@ -14,6 +14,22 @@ fn variant<'a, T: PageView>(samples: &'a mut Vec<Sample>, name: &str, is_wanted:
     copy_sample(samples, &base, &format!("accounting-{name}")).view()
 }
 
+/// An order whose payment is still with the provider, and the refund of one that was paid in two ways.
+fn add_unclear_payments(samples: &mut Vec<Sample>) {
+    let paying = variant(samples, "paying", |it: &OrganiserOrder| !it.payee.is_empty());
+    paying.corrections.balance = Some([190, 0, 0].map(euros));
+    paying.corrections.has_provider = true;
+    paying.finances.iter_mut().for_each(|it| it.rows[0].state = "open");
+    let mixed = variant(samples, "mixed", |it: &OrganiserOrder| {
+        it.finances.as_ref().and_then(|it| it.owes.as_ref()).is_some_and(|owes| owes.state == "by_hand")
+    });
+    mixed.corrections.failure = None;
+    if let Some(finances) = &mut mixed.finances {
+        finances.rows[0].method = "cash".to_owned();
+        finances.rows[1].state = "done";
+    }
+}
+
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let order = || OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() };
     for done in ["paid", "write-off", "needs-manager"] {
@@ -30,6 +46,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
             vec![PendingTransfer { email: "bob@example.org".to_owned(), places: vec!["Stalls A 1".to_owned()] }];
     }
     add_write_off(samples);
+    add_unclear_payments(samples);
     add_ticket_link_and_payout(samples);
     let change = variant(samples, "cancel", |it: &ChangeShow| it.repayment.under_way > 0);
     change.unreachable = vec![order(); 3];

@@ -251,7 +251,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_variant(samples, "queue-outside", "phases").view::<QueuePage>().hints.schedule = Some(schedule());
     add_variant(samples, "seats", "phases").view::<Seats>().hints.schedule = Some(schedule());
     for row in &mut add_variant(samples, "organiser-evenings", "run").view::<ShowtimeListPage>().rows {
-        row.totals = Some(RunTotals { date_count: 120, summed_count: 100, furthest_date: day(90) });
+        let other_net_sales = vec![vestibule_web::views::Money { amount: 1_248_000, currency: "GBP".to_owned() }];
+        row.totals = Some(RunTotals { date_count: 120, summed_count: 100, other_net_sales, furthest_date: day(90) });
     }
     let pricing = add_variant(samples, "pricing-ticket-type", "quota").view::<PricingPage>();
     pricing.dearer_types = vec!["Member".to_owned()];

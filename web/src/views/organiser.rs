@@ -175,6 +175,8 @@ pub struct RunTotals {
     pub date_count: usize,
     /// How many of the dates the totals cover.
     pub summed_count: usize,
+    /// The net sales in each currency other than that of the row's figures.
+    pub other_net_sales: Vec<super::Money>,
     pub furthest_date: Moment,
 }
 

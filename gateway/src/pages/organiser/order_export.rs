@@ -11,7 +11,8 @@ use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{current_total, show};
 use crate::routes::{export_response, slug};
 use crate::services::{
-    AppState, OrderList, OrderListFilter, OrderWithShowtime, count_ticket_types, format_places, ticket_types_text,
+    AppState, OrderList, OrderListFilter, OrderWithShowtime, count_ticket_types, format_places, quantity,
+    ticket_types_text,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -19,7 +20,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::convert::orders::contact_email;
 use vestibule_api::convert::time::time_text;
-use vestibule_engine::{OrderAccount, OrderId, OrderLines, ShowtimeId, order_part};
+use vestibule_engine::{OrderAccount, OrderId, OrderLines, OrderState, OrderView, ShowtimeId, order_part};
 use vestibule_web::Language;
 use vestibule_web::views::OrderStatusView;
 
@@ -88,11 +89,14 @@ fn table(
     language: Language,
 ) -> Table {
     let zone = time_zones::named(Some(&list.zone));
+    let full_price = export_text("orders", "full-price", language);
     let mut words = BTreeMap::new();
     let mut rows = Vec::with_capacity(list.orders.len());
     for OrderWithShowtime { order, name, showtime } in &list.orders {
         let placed = time_zones::local(order.placed_at, &zone).unwrap_or_default();
-        let status = status_key(order_status_view(order, current_total(order, lines.get(&order.order))));
+        let priced = lines.get(&order.order);
+        let total = current_total(order, priced);
+        let status = status_key(order_status_view(order, total));
         let [title, starts] = performances.get(&order.showtime).cloned().unwrap_or_default();
         let has_unsubscribed = consents.unsubscribed.contains(&order.email);
         let consent = consents.accounts.get(&order.order).and_then(|it| it.consent.clone());
@@ -107,15 +111,13 @@ fn table(
             Cell::Text(title),
             Cell::Text(starts),
             Cell::Text(format_places(&order.places, &showtime.layout).join("; ")),
-            Cell::Money(order.total),
+            Cell::Money(total),
             Cell::Money(order.captured),
             Cell::Money(order.refunded),
             Cell::Text(order.total.currency.to_string()),
             Cell::Text(order.order.to_string()),
-            Cell::Text(
-                lines.get(&order.order).map(|it| ticket_types_text(&count_ticket_types(&it.lines))).unwrap_or_default(),
-            ),
-            Cell::Text(lines.get(&order.order).and_then(|it| it.promo_code.clone()).unwrap_or_default()),
+            Cell::Text(ticket_types_text(&count_tickets(order, priced, &full_price))),
+            Cell::Text(priced.and_then(|it| it.promo_code.clone()).unwrap_or_default()),
             Cell::Number(checked_in.get(&order.order).copied().unwrap_or(0)),
             Cell::Text(consent_at),
             Cell::Text(consent_text),
@@ -129,6 +131,20 @@ fn table(
     let mut heads = headers("orders", COLUMNS, language);
     heads[2] += &format!(" ({})", list.zone);
     Table { heads, rows, language }
+}
+
+/// The valid tickets of each type, with those at the full price first. An order without `lines` has no others.
+fn count_tickets(order: &OrderView, lines: Option<&OrderLines>, full_price: &str) -> Vec<(String, u64)> {
+    let at_full_price = match lines {
+        Some(all) => all.lines.iter().filter(|line| line.state.is_valid() && line.type_name.is_empty()).count() as u64,
+        None if order.state == OrderState::Completed => u64::from(quantity(&order.places)),
+        None => 0,
+    };
+    let mut counts = lines.map(|all| count_ticket_types(&all.lines)).unwrap_or_default();
+    if at_full_price > 0 {
+        counts.insert(0, (full_price.to_owned(), at_full_price));
+    }
+    counts
 }
 
 const fn status_key(status: OrderStatusView) -> &'static str {

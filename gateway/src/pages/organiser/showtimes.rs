@@ -23,7 +23,7 @@ use std::sync::Arc;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{EventId, ShowtimeId, ShowtimeRecord, ShowtimeState};
-use vestibule_web::views::{DraftRow, PagerView, RunTotals, SaleStatsView, ShowtimeListPage, ShowtimeListRow};
+use vestibule_web::views::{DraftRow, Money, PagerView, RunTotals, SaleStatsView, ShowtimeListPage, ShowtimeListRow};
 
 /// How many dates a row sums up. A page also ends once its events have so many.
 const SHOWTIMES_MAX: usize = 200;
@@ -74,19 +74,23 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
         };
         let mut figures = own.clone();
         let mut summed = 1;
+        let mut other_net_sales: Vec<Money> = Vec::new();
         for (other, more) in found.iter().filter(|it| it.0.id() != lead.id()) {
             let (Some(sum), Some(more)) = (&mut figures, more) else { continue };
-            if sum.paid.currency == more.paid.currency {
-                sum.sold += more.sold;
-                sum.paid.amount = sum.paid.amount.saturating_add(more.paid.amount);
-                sum.seats += if is_offered(other) && other.terms().cancellation.is_none() { more.seats } else { 0 };
-                summed += usize::from(is_offered(other));
+            sum.sold += more.sold;
+            sum.seats += if is_offered(other) && other.terms().cancellation.is_none() { more.seats } else { 0 };
+            summed += usize::from(is_offered(other));
+            let mut sums = std::iter::once(&mut sum.paid).chain(&mut other_net_sales);
+            match sums.find(|it| it.currency == more.paid.currency) {
+                Some(paid) => paid.amount = paid.amount.saturating_add(more.paid.amount),
+                None => other_net_sales.push(more.paid.clone()),
             }
         }
         let totals = match &dates[..] {
             [_, .., last] => Some(RunTotals {
                 date_count: offered.len().max(1),
                 summed_count: summed,
+                other_net_sales,
                 furthest_date: moment(last.starts_at, event.zone(last.venue)),
             }),
             _ => None,

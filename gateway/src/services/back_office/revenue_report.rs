@@ -47,6 +47,8 @@ pub(crate) struct RevenueEntry {
 /// All payments and refunds in a showtime's currency, sorted by day.
 pub(crate) struct RevenueReport {
     pub(crate) showtime: Arc<Showtime>,
+    /// Whether the sale has rounds or phases, so that an order without an allocation may be from a presale.
+    has_stages: bool,
     entries: Vec<RevenueEntry>,
 }
 
@@ -61,7 +63,9 @@ impl BackOfficeService {
         let categories: Vec<usize> = showtime.layout.map.seats().map(|seat| seat.category.0.into()).collect();
         let organisation = showtime.info.organisation;
         let mut filter = OrderFilter { organisation, showtime: Some(id), limit: PAGE_LEN, ..OrderFilter::default() };
-        let mut report = RevenueReport { showtime, entries: Vec::new() };
+        let view = self.ctx.read_settings(id).await?;
+        let has_stages = id.tour().is_some() || !view.past_phases.is_empty() || !view.settings.phases.is_empty();
+        let mut report = RevenueReport { showtime, has_stages, entries: Vec::new() };
         let now = self.ctx.clock.now();
         let write_offs = self.ctx.cluster.read(GetWriteOffs(id)).await?;
         for _ in 0..PAGES_MAX {
@@ -222,8 +226,9 @@ impl RevenueReport {
 
     /// Builds an export table with the same labels as the page.
     pub(crate) fn table(&self, language: Language) -> Table {
+        let no_channel = if self.has_stages { "no-allocation" } else { "general-sale" };
         let [everybody, sale, payment, exchange, refund, due] =
-            ["general-sale", "kind-sale", "kind-payment", "kind-exchange", "kind-refund", "kind-refund-pending"]
+            [no_channel, "kind-sale", "kind-payment", "kind-exchange", "kind-refund", "kind-refund-pending"]
                 .map(|key| export_text("sales", key, language));
         let write_off = export_text("sales", "kind-write-off", language);
         let rows = self.entries.iter().map(|entry| {

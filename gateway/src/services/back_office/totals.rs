@@ -19,7 +19,7 @@ pub(crate) struct Totals {
     pub(crate) unallocated: i64,
     /// Lost to disputes and external refunds. Only the ledger knows these.
     pub(crate) withdrawn: i64,
-    /// Shortfalls that were written off. The ledger counts these as withdrawn.
+    /// Shortfalls that were written off.
     pub(crate) written_off: i64,
 }
 

@@ -58,7 +58,6 @@ impl ReceiptJournal {
                     local.strftime("%H:%M:%S").to_string(),
                     receipt.number.clone(),
                     if receipt.kind == ReceiptKind::Sale { sale.clone() } else { credit_note.clone() },
-                    rate_text(total.rate, language),
                 ];
                 let after = [
                     receipt.currency.to_string(),
@@ -68,6 +67,7 @@ impl ReceiptJournal {
                     receipt.order.to_string(),
                 ];
                 let cells = std::iter::once(Cell::Day(local.date())).chain(before.map(Cell::Text));
+                let cells = cells.chain([Cell::Rate(total.rate)]);
                 let cells = cells.chain(tax_columns(receipt.currency, total).map(Cell::Money));
                 rows.push(cells.chain(after.map(Cell::Text)).collect());
             }

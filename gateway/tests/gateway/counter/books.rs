@@ -45,6 +45,18 @@ async fn write_off_is_in_the_ledger_and_the_sales_report() {
     assert_eq!([&ledger["sums"][0]["paid"], &ledger["sums"][0]["net"]], [&totals["gross"], &totals["net"]]);
     let mut staff = signed_in(&it.world, ORGANISATION).await;
     assert!(staff.open(&format!("/organiser/showtimes/{}/report", it.showtime)).await.contains("Written off"));
+
+    // The transfer was recalled, so nothing has arrived, and nothing was charged back.
+    let sums = ["/received/amount", "/chargebacks/amount", "/writtenOff/amount", "/withdrawn/amount", "/net/amount"];
+    assert_eq!(lines(&ledger["sums"], &sums)[0], "0 0 2500 2500 -2500");
+    let page = staff.open("/organiser/money").await;
+    let total = page.html.split_once(r#"<tr class="sum">"#).unwrap().1.split_once("</tr>").unwrap().0;
+    assert!(total.contains(r#""Received">€0.00"#) && total.contains(r#""Chargebacks">€0.00"#), "{total}");
+    assert!(page.contains("€25 was written off. A write-off moves no money"));
+    let file = it.staff("GET", "/ledger?format=csv", Null).await.body;
+    let rows: Vec<_> = csv::Reader::from_reader(&file[..]).into_records().map(Result::unwrap).collect();
+    let sum = |column: usize| rows.iter().map(|row| row[column].parse::<f64>().unwrap()).sum::<f64>();
+    assert_eq!([4, 5, 6, 7, 14].map(sum), [0.0, 25.0, 0.0, -25.0, 25.0]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -50,10 +50,13 @@ pub(super) fn render(
         let (basket, exchange) =
             load_basket(&app, caller, &showtime, &pricing.types, &mut fields, &mut refused).await?;
         let mut cash_before = 0;
+        let mut returned_types = Vec::new();
         if let Some(order) = fields.parsed::<OrderId>("order")
             && exchange.is_some()
         {
             cash_before = with_retry(|| app.counter.get_counter_account(order)).await?.cash;
+            let (_, lines) = with_retry(|| app.counter.get_order(caller, id, order)).await?;
+            returned_types = chosen_lines(&lines, &fields).iter().map(|line| line.ticket_type.0).collect();
         }
         let result = match fields.parsed::<OrderId>("sold") {
             Some(order) => with_retry(|| load_result(&app, caller, (id, order), &fields, zone.as_deref())).await?,
@@ -67,9 +70,10 @@ pub(super) fn render(
         visit.path = fields.url(id);
         let options = with_retry(|| showtime.options()).await?;
         let mut types = types_on_sale(&pricing.types);
-        // An exchange may keep a type that has sold out.
+        // An exchange may keep the type of a returned ticket, even if it has sold out.
         types.retain(|it| {
-            exchange.is_some() || options.tickets_left(vestibule_engine::TicketTypeId(it.id), now) != Some(0)
+            returned_types.contains(&it.id)
+                || options.tickets_left(vestibule_engine::TicketTypeId(it.id), now) != Some(0)
         });
         let form = CounterForm {
             show,
