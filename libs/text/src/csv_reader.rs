@@ -1,5 +1,6 @@
 //! Splits CSV text into records.
 
+use crate::stray_quote::{RawRecord, StrayQuote};
 use csv::{ReaderBuilder, StringRecord};
 use std::cmp::Reverse;
 
@@ -18,6 +19,8 @@ pub struct Csv<'a> {
 pub struct Record {
     /// The line number at which the record starts, counted from 1.
     pub line: usize,
+    /// The line number at which it ends. A quoted cell may have line breaks.
+    pub last_line: usize,
     cells: StringRecord,
 }
 
@@ -34,17 +37,33 @@ impl<'a> Csv<'a> {
         self.delimiter
     }
 
-    /// The records, including any header. Empty lines are skipped.
-    pub fn records(self) -> impl Iterator<Item = Record> {
-        let bytes = self.text.as_bytes();
-        let reader =
-            ReaderBuilder::new().delimiter(self.delimiter).has_headers(false).flexible(true).from_reader(bytes);
-        // Reading cannot fail: the text is in memory and is UTF-8, and records may have any length.
-        reader.into_records().map_while(Result::ok).map(move |cells| {
-            // The position that the reader reports is before any empty lines that precede the record.
-            let (line, at) = cells.position().map_or((1, 0), |it| (it.line() as usize, it.byte() as usize));
-            let empty = bytes.get(at..).unwrap_or_default().iter().take_while(|&&byte| byte == b'\n').count();
-            Record { line: line + empty, cells }
+    /// The records, including any header. Empty lines are skipped. A record that a stray quotation mark has merged with
+    /// the lines below it is an error.
+    pub fn records(self) -> impl Iterator<Item = Result<Record, StrayQuote>> {
+        // The reader would skip a byte-order mark, but count it in its positions.
+        let text = self.text.trim_start_matches('\u{feff}');
+        let mut builder = ReaderBuilder::new();
+        let mut reader =
+            builder.delimiter(self.delimiter).has_headers(false).flexible(true).from_reader(text.as_bytes());
+        let mut previous_width = 0;
+        std::iter::from_fn(move || {
+            let start = reader.position().clone();
+            let mut cells = StringRecord::new();
+            // Reading cannot fail: the text is in memory and is UTF-8, and records may have any length.
+            if !reader.read_record(&mut cells).ok()? {
+                return None;
+            }
+            let consumed = text.get(start.byte() as usize..reader.position().byte() as usize).unwrap_or_default();
+            // The reader's position is before any empty lines that precede the record.
+            let own = consumed.trim_start_matches(['\r', '\n']);
+            let line = start.line() as usize + consumed[..consumed.len() - own.len()].matches('\n').count();
+            let widths = [cells.len(), std::mem::replace(&mut previous_width, cells.len())];
+            if !own.contains('"') {
+                return Some(Ok(Record { line, last_line: line, cells }));
+            }
+            let raw = RawRecord { text: own, line, delimiter: self.delimiter.into(), widths };
+            let last_line = line + own.trim_end_matches('\n').matches('\n').count();
+            Some(raw.check_quotes().map(|()| Record { line, last_line, cells }))
         })
     }
 }
@@ -71,7 +90,7 @@ mod tests {
     use super::*;
 
     fn with_widest_header(text: &str) -> Csv<'_> {
-        Csv::with_best_delimiter(text, |csv| csv.records().next().map(|header| header.width()))
+        Csv::with_best_delimiter(text, |csv| csv.records().flatten().next().map(|header| header.width()))
     }
 
     #[test]
@@ -86,7 +105,44 @@ mod tests {
 
     #[test]
     fn line_numbers_count_empty_lines_and_quoted_line_breaks() {
-        let records = with_widest_header("\na;b\n\n\n\"c\nd\";e\nf").records();
-        assert_eq!(records.map(|record| record.line).collect::<Vec<_>>(), [2, 5, 7]);
+        assert_eq!(lines("\na;b\n\n\n\"c\nd\";e\nf"), Ok(vec![(2, 2), (5, 6), (7, 7)]));
+    }
+
+    /// The first and last line of each record.
+    fn lines(text: &str) -> Result<Vec<(usize, usize)>, StrayQuote> {
+        with_widest_header(text).records().map(|record| record.map(|it| (it.line, it.last_line))).collect()
+    }
+
+    #[test]
+    fn quotation_that_is_never_closed_is_refused() {
+        for text in ["a,b\n\nc,\"d\ne,f\n", "a,b\n\nc,\"d", "a,b\n\n\"", "a,b\n\nc,\"d\"\"\n", "a,b\n\"c\nd\",\"e\nf"] {
+            assert_eq!(lines(text), Err(StrayQuote { line: 3, closed_in: None }), "{text}");
+        }
+    }
+
+    #[test]
+    fn quotation_that_another_stray_mark_closes_is_refused() {
+        for rows in [
+            "1,\"Ann,x\n2,Bob,x\n3,\"Cem,x",
+            "1,\"Ann,x\n2,Bob,x\n3,\"Cem, Dr\",x",
+            "1,\"Ann,x\n2,Bob,x\n3,Cem\",x",
+            "1,Ann,\"x\n2,Bob,x\n3\",Cem,x",
+            "1,Ann,\"\n\n3,Cem,\"",
+        ] {
+            let text = format!("a,b,c\n{rows}\n4,Dora,x\n");
+            assert_eq!(lines(&text), Err(StrayQuote { line: 2, closed_in: Some(4) }), "{rows}");
+        }
+    }
+
+    #[test]
+    fn quoted_line_breaks_and_marks_inside_a_cell_are_read() {
+        for (row, last) in [
+            ("1,Ann,\"Flat 2, Main Street\nLondon, UK\"", 3),
+            ("1,\"say \"\"hi\"\",\n\nthen go\" ,x", 4),
+            ("1,12\" step,x", 2),
+            ("1,\"Ann\" Example,\"\"", 2),
+        ] {
+            assert_eq!(lines(&format!("a,b,c\n{row}\n")), Ok(vec![(1, 1), (2, last)]), "{row}");
+        }
     }
 }
