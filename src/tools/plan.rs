@@ -30,6 +30,9 @@ pub(crate) fn run(command: PlanCommand) -> anyhow::Result<ExitCode> {
         }
         PlanCommand::FromList { file, answers } => {
             let list = vestibule_seatlist::read_answered(&read(&file)?, &answers.unwrap_or_default());
+            if let Some(lines) = &list.lines {
+                eprintln!("{lines}");
+            }
             if !list.warnings.is_empty() {
                 eprintln!("{}", list.warnings);
             }

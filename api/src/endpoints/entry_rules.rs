@@ -5,10 +5,11 @@ use crate::bodies::invitation_codes::{
     InvitationCodeInput, InvitationCodeUseBody, InvitationCodesBody, SharedCodeBody, SharedCodeInput,
     WithdrawCodesInput,
 };
+use crate::bodies::preview::CodeListPreview;
 use crate::bodies::teams::{CodesInput, EntryBody, EntryInput, PassInput};
 use crate::code::Code;
 use crate::endpoint::ParameterType::{Number, Text};
-use crate::endpoint::{Endpoint, Tag, endpoints, query};
+use crate::endpoint::{Endpoint, Raw, Tag, endpoints, query};
 use crate::ids::ShowtimeId;
 use crate::media::JSON;
 use crate::rights::Scope;
@@ -63,6 +64,18 @@ endpoints!(
             .takes(|| json!({"count": 100}))
             .returns(201, "The codes")
             .errors(&[Code::OutOfBounds]);
+
+    /// Reads the invitation codes in a file.
+    ///
+    /// Nothing is stored. Send the file as the raw body: one code per line, CSV or XLSX. Pass the returned `codes` to
+    /// `POST /api/v1/showtimes/{showtime}/invitation-codes`. A line that is no code refuses the whole file, and the
+    /// problem has its `line`, `column` and `text`.
+    pub static PREVIEW_INVITATION_CODES: Endpoint<ShowtimeId, Raw, CodeListPreview> =
+        Endpoint::post("/api/v1/showtimes/{showtime}/invitation-codes/preview")
+            .for_organisation(Scope::Sales)
+            .takes_file()
+            .returns(200, "The codes, and what became of each line")
+            .errors(&[Code::NotAFile, Code::OutOfBounds]);
 
     /// Counts a sale's invitation codes.
     ///

@@ -1,6 +1,7 @@
 //! The refusal of a typed, pasted or uploaded list.
 
 use serde::Serialize;
+use vestibule_text::{StrayQuote, decode};
 
 /// The maximum length of the quoted text, in characters.
 const EXCERPT_LEN_MAX: usize = 60;
@@ -25,5 +26,11 @@ impl ListError {
             None => text.to_owned(),
         };
         Self { line, column, text, reason }
+    }
+
+    pub(crate) fn stray_quote(quote: StrayQuote, file: &[u8]) -> Self {
+        let text = decode(file).with_line_feeds();
+        let line = text.lines().nth(quote.line.saturating_sub(1)).unwrap_or_default();
+        Self::new(quote.line as u64, None, line.trim(), "stray-quote")
     }
 }

@@ -125,6 +125,7 @@ pub(crate) static ROUTES: &[ApiRoute] = api_routes! {
     PASS_ENTRY => entry::request_entry;
     GET_CHALLENGE => entry::challenge;
     ADD_INVITATION_CODES => entry::add_codes;
+    PREVIEW_INVITATION_CODES => preview::show_codes;
     COUNT_INVITATION_CODES => entry::list_codes;
     WITHDRAW_INVITATION_CODES => entry::withdraw_codes;
     LOOK_UP_INVITATION_CODE => entry::look_up_code;

@@ -1,10 +1,12 @@
-//! API handler that previews the import of a seating plan or seat list.
+//! API handlers that preview the import of a seating plan, a seat list or a list of invitation codes.
 
+use crate::common::error::out_of_bounds;
+use crate::common::list_lines::{line_numbers, list_lines};
 use crate::http::body::read_body;
-use crate::http::extract::Query;
+use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::{ApiResult, json};
-use crate::services::{AppState, VenueFile, parse_venue_file};
+use crate::services::{AppState, CodeListError, VenueFile, parse_code_list, parse_venue_file};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use http::{StatusCode, header};
@@ -12,14 +14,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::preview::{
-    Preview, PreviewCategory, PreviewPrice, PreviewRow, PreviewSection, SeatQuestion,
+    CodeListPreview, Preview, PreviewCategory, PreviewPrice, PreviewRow, PreviewSection, SeatQuestion,
 };
 use vestibule_api::bodies::venues::Severity;
 use vestibule_api::convert::venues::{areas_on_sale, remarks};
 use vestibule_engine::plan::{Answer, Question};
-use vestibule_engine::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatMap};
+use vestibule_engine::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatMap, ShowtimeId};
 use vestibule_seatlist::{CategoryPrice, Price};
-use vestibule_web::minor_digits;
+use vestibule_web::{Language, minor_digits, word};
 
 /// Stores nothing. `POST /venues` accepts the `plan` in the response.
 pub(super) async fn show(
@@ -29,17 +31,63 @@ pub(super) async fn show(
     request: Request,
 ) -> ApiResult<Preview> {
     caller.organiser()?;
+    let media = file_media_type(&request)?;
+    let answers = Answer::list(query.text("answers").unwrap_or_default());
+    let answers = answers.map_err(|why| Problem::malformed(format!("answers: {why}")).with("field", "answers"))?;
+    let is_csv = media.starts_with("text/csv");
+    let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
+    app.ctx.file_pool.run(move || preview_response(parse_venue_file(&body, is_csv, &answers)?)).await?
+}
+
+/// Stores nothing. `POST …/invitation-codes` accepts the `codes` in the response.
+pub(super) async fn show_codes(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    request: Request,
+) -> ApiResult<CodeListPreview> {
+    app.queue.get_own_gated(caller, id).await?;
+    file_media_type(&request)?;
+    let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
+    let list = app.ctx.file_pool.run(move || parse_code_list(&body)).await?.map_err(code_list_problem)?;
+    let preview = CodeListPreview {
+        lines: list_lines(&list.lines),
+        unusual_line: list.unusual.as_ref().map(|code| code.line),
+        lacks_digits: list.lacks_digits(),
+        reformatted: line_numbers(&list.reformatted),
+        struck_out: line_numbers(&list.struck_out),
+        codes: list.codes,
+        unread_sheets: list.unread.sheets,
+        hidden_sheets: list.unread.hidden_sheets,
+        hidden_columns: list.unread.hidden_columns,
+    };
+    json(StatusCode::OK, &preview)
+}
+
+fn code_list_problem(error: CodeListError) -> Problem {
+    match error {
+        CodeListError::Empty => out_of_bounds("body", "the list has no codes").into(),
+        CodeListError::Unreadable(reason) => out_of_bounds("body", reason).into(),
+        CodeListError::Line(error) => {
+            let reason = match word(&format!("list-error-{}", error.reason), Language::English) {
+                Ok(reason) => reason,
+                Err(why) => return Problem::internal(why),
+            };
+            let problem = Problem::from(out_of_bounds("body", format!("line {}: {reason}", error.line)));
+            problem.with("line", error.line).with("column", error.column).with("text", error.text)
+        }
+    }
+}
+
+/// The body's media type in lower case, unless the body is a form.
+fn file_media_type(request: &Request) -> Result<String, Problem> {
     let media = request.headers().get(header::CONTENT_TYPE).and_then(|media| media.to_str().ok()).unwrap_or_default();
     let media = media.to_ascii_lowercase();
     if media.starts_with("multipart/") {
         let detail = "multipart forms are not accepted: send the file as the body (with curl, --data-binary @list.csv)";
         return Err(Problem::new(Code::NotAFile, detail));
     }
-    let answers = Answer::list(query.text("answers").unwrap_or_default());
-    let answers = answers.map_err(|why| Problem::malformed(format!("answers: {why}")).with("field", "answers"))?;
-    let is_csv = media.starts_with("text/csv");
-    let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
-    app.ctx.file_pool.run(move || preview_response(parse_venue_file(&body, is_csv, &answers)?)).await?
+    Ok(media)
 }
 
 fn question_body((question, number): (&Question, usize)) -> SeatQuestion {
@@ -70,6 +118,7 @@ fn preview_response(file: VenueFile) -> ApiResult<Preview> {
         areas: map.map(areas_on_sale).unwrap_or_default(),
         problems: [remarks(&file.problems, Severity::Error), remarks(&warnings, Severity::Warning)].concat(),
         questions: file.questions.iter().zip(1..).map(question_body).collect(),
+        lines: file.lines,
         plan: if file.problems.is_empty() { file.plan } else { None },
     };
     json(StatusCode::OK, &preview)

@@ -12,10 +12,25 @@ pub(crate) enum Field {
     Section,
     Row,
     Seat,
+    /// The last of the seats that begin with [`Field::Seat`].
+    LastSeat,
+    /// The number of the seats that begin with [`Field::Seat`].
+    SeatCount,
     /// The standing capacity.
     Capacity,
     Category,
     Price,
+}
+
+/// What the title of the seat column says about its cells.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SeatTitle {
+    /// They name all seats of their line.
+    Plain,
+    /// They name the first seat.
+    First,
+    /// They count the seats, and no other column numbers them.
+    Count,
 }
 
 /// A column of the list.
@@ -29,6 +44,7 @@ pub(crate) struct Column {
     score: u8,
     /// Whether its first cells are only 0 and 1, under a title that names no price.
     has_marks: bool,
+    seat_title: SeatTitle,
 }
 
 /// The columns of a list, best match first.
@@ -59,7 +75,7 @@ const WORDS: [(Field, &str, &str); 7] = [
         Field::Category,
         "category categories kategorie cat kat pk preiskategorie platzkategorie preisgruppe platzgruppe preisklasse pricecategory \
          pricegroup priceband pricelevel pricezone pricetier categorie categoria kategoria",
-        "class klasse grade",
+        "class klasse grade preiscode",
     ),
     (
         Field::Price,
@@ -68,6 +84,11 @@ const WORDS: [(Field, &str, &str); 7] = [
     ),
 ];
 
+/// Header words for seats, which the next three lists qualify.
+const SEAT_WORDS: &str = "seat seats platz platze sitz sitze sitzplatz sitzplatze";
+const FIRST: &str = "first from start starting lowest von ab erster";
+const LAST: &str = "last to end ending highest bis letzter";
+const COUNT: &str = "count qty quantity anzahl";
 /// Header words that indicate human-readable labels.
 const NAMES: &str = "nr no num number numero nummer name label letter bezeichnung";
 /// Header words that indicate machine identifiers.
@@ -93,7 +114,7 @@ pub(crate) fn normalise(text: &str) -> String {
     letters.map(|letter| if letter.is_alphanumeric() { letter } else { ' ' }).collect()
 }
 
-fn is_in(word: &str, words: &str) -> bool {
+pub(crate) fn is_in(word: &str, words: &str) -> bool {
     words.split_whitespace().any(|known| known == word)
 }
 
@@ -106,6 +127,29 @@ fn title_keyword(title: &str) -> String {
     }
     let is_of_seat = words.len() > 1 && is_in(&words[0], "seat seating platz sitz");
     words[usize::from(is_of_seat)..].concat()
+}
+
+/// Whether a column title is a plural word for seats.
+pub(crate) fn is_plural(title: &str) -> bool {
+    normalise(title).split_whitespace().any(|word| matches!(word, "seats" | "platze" | "sitze" | "sitzplatze"))
+}
+
+/// Recognises titles such as “First seat”, “Seat to” and “Number of seats”.
+fn span_field(title: &[String]) -> Option<(Field, SeatTitle)> {
+    let rest: Vec<&String> = title.iter().filter(|word| !is_in(word, FILLERS) && !is_in(word, NAMES)).collect();
+    let qualifier = match rest[..] {
+        [word, seat] | [seat, word] if is_in(seat, SEAT_WORDS) => word.as_str(),
+        [word] if word == "seats" && is_in(&title[0], "num number no nr") => "count",
+        [word] if is_in(word, "numseats seatcount platzanzahl sitzanzahl sitzplatzanzahl") => "count",
+        [word] => word.strip_suffix("seat")?,
+        _ => return None,
+    };
+    let kinds = [
+        (FIRST, Field::Seat, SeatTitle::First),
+        (LAST, Field::LastSeat, SeatTitle::Plain),
+        (COUNT, Field::SeatCount, SeatTitle::Count),
+    ];
+    kinds.into_iter().find(|(words, ..)| is_in(qualifier, words)).map(|(_, field, kind)| (field, kind))
 }
 
 impl Column {
@@ -140,18 +184,24 @@ impl Column {
 
     fn new(at: usize, title: &str) -> Self {
         let all = words(title);
+        if let Some((field, seat_title)) = span_field(&all) {
+            return Self { at, title: title.to_owned(), field: Some(field), score: 7, has_marks: false, seat_title };
+        }
         let keyword = title_keyword(title);
         let has = |words: &str| all.iter().any(|word| is_in(word, words));
         let found =
             WORDS.iter().find_map(|&(field, good, weak)| match (is_in(&keyword, good), is_in(&keyword, weak)) {
                 (false, false) => None,
+                // Ticketing systems call a category its price code.
+                _ if field == Field::Price && has("code") => Some((Field::Category, 2)),
                 _ if has(IDS) => Some((field, 1)),
                 (true, _) => Some((field, 4 + u8::from(has(NAMES)) + u8::from(has("number nummer nr no")))),
                 (false, true) => Some((field, 3)),
             });
         let is_number = matches!(&all[..], [word] if is_in(word, "number nummer numero"));
         let (field, score) = found.or(is_number.then_some((Field::Seat, 2))).unzip();
-        Self { at, title: title.to_owned(), field, score: score.unwrap_or_default(), has_marks: false }
+        let score = score.unwrap_or_default();
+        Self { at, title: title.to_owned(), field, score, has_marks: false, seat_title: SeatTitle::Plain }
     }
 }
 
@@ -159,6 +209,11 @@ impl Columns {
     /// Parses the line as a header, which needs at least a seat or standing capacity column. `below` holds the first
     /// lines after it.
     pub(crate) fn find(line: &Line, below: &[Line]) -> Option<Self> {
+        Some(Self::of(line, below)).filter(Self::has_places)
+    }
+
+    /// Parses the titles of a line, even if they are no complete header.
+    pub(crate) fn of(line: &Line, below: &[Line]) -> Self {
         let titles =
             line.filled().filter_map(|(at, cell)| if let Cell::Text(title) = cell { Some((at, title)) } else { None });
         let mut columns = Self(titles.map(|(at, title)| Column::new(at, title)).collect());
@@ -176,6 +231,19 @@ impl Columns {
                 column.field = None;
             }
         }
+        // “End seat” may also mark the seats at an aisle.
+        for column in
+            columns.0.iter_mut().filter(|it| it.field == Some(Field::LastSeat) || it.seat_title == SeatTitle::First)
+        {
+            let is_mark = |text: &str| is_in(&text.to_lowercase(), "x y yes no ja nein true false");
+            let has_numbers =
+                cells(column.at).any(|text| text.contains(char::is_numeric) && text != "0" && text != "1");
+            let has_zeros = column.field == Some(Field::LastSeat) && cells(column.at).any(|text| text == "0");
+            if !has_numbers && (has_zeros || cells(column.at).any(|text| is_mark(&text))) {
+                column.field = None;
+            }
+        }
+        columns.pair_seat_columns();
         for column in columns.0.iter_mut().filter(|column| column.field.is_none()) {
             let numbers: Vec<_> = cells(column.at).filter(|text| text.contains(char::is_numeric)).collect();
             column.has_marks =
@@ -201,9 +269,87 @@ impl Columns {
         {
             level.field = Some(Field::Section);
         }
-        let has_places =
-            columns.at(Field::Seat).is_some() || columns.at(Field::Capacity).is_some_and(|it| it.score > 3);
-        has_places.then_some(columns)
+        columns
+    }
+
+    /// Settles the titles whose meaning depends on the other seat columns.
+    fn pair_seat_columns(&mut self) {
+        let only = |columns: &Self, titles: &str| {
+            columns.0.iter().position(|column| matches!(&words(&column.title)[..], [word] if is_in(word, titles)))
+        };
+        if self.at(Field::Seat).is_none()
+            && let Some(first) = only(self, "from von")
+        {
+            if let Some(last) = only(self, "to bis") {
+                self.0[first].field = Some(Field::Seat);
+                self.0[first].seat_title = SeatTitle::First;
+                self.0[last].field = Some(Field::LastSeat);
+            }
+        } else if self.0.iter().any(|it| it.field == Some(Field::Seat) && it.seat_title == SeatTitle::First) {
+            for (titles, field) in [("to bis", Field::LastSeat), ("seats platze sitze anzahl", Field::SeatCount)] {
+                if self.at(field).is_none()
+                    && let Some(at) = only(self, titles)
+                {
+                    self.0[at].field = Some(field);
+                }
+            }
+        }
+        if self.at(Field::Seat).is_none()
+            && self.at(Field::LastSeat).is_none()
+            && let Some(count) = self.0.iter_mut().find(|column| column.field == Some(Field::SeatCount))
+        {
+            count.field = Some(Field::Seat);
+        }
+    }
+
+    /// Whether there is a column of seats or of standing places.
+    pub(crate) fn has_places(&self) -> bool {
+        self.at(Field::Seat).is_some() || self.at(Field::Capacity).is_some_and(|it| it.score > 3)
+    }
+
+    /// The number of columns with a field.
+    pub(crate) fn field_count(&self) -> usize {
+        self.0.iter().filter(|column| column.field.is_some()).count()
+    }
+
+    /// Whether a column says where a line's seats end.
+    pub(crate) fn has_span_end(&self) -> bool {
+        self.at(Field::LastSeat).or(self.at(Field::SeatCount)).is_some()
+    }
+
+    pub(crate) fn seat_title(&self) -> SeatTitle {
+        self.at(Field::Seat).map_or(SeatTitle::Plain, |column| column.seat_title)
+    }
+
+    /// A line's text for a field, which is empty if there is no such column. A count is read without its number format.
+    pub(crate) fn text(&self, line: &Line, field: Field) -> String {
+        match self.at(field).map(|column| line.cell(column.at)) {
+            Some(Cell::Formatted { value, .. }) if matches!(field, Field::Capacity | Field::SeatCount) => {
+                value.to_string()
+            }
+            Some(cell) => cell.text().into_owned(),
+            None => String::new(),
+        }
+    }
+
+    /// The place of a cell, for messages.
+    pub(crate) fn location(&self, line: u64, field: Field) -> String {
+        match self.at(field) {
+            Some(column) => format!("line {line}, column {}", column.title),
+            None => format!("line {line}"),
+        }
+    }
+
+    /// The first column that is read, but that a repeated header titles as another field.
+    pub(crate) fn moved_in(&self, header: &Line) -> Option<&Column> {
+        let repeated = Self::of(header, &[]);
+        self.0.iter().find(|own| {
+            let is_replaced = repeated.titled(own.at).is_none_or(|it| it.field != own.field && it.title != own.title);
+            let is_elsewhere = repeated.0.iter().any(|it| it.title == own.title);
+            own.field.is_some()
+                && is_replaced
+                && (is_elsewhere || repeated.titled(own.at).is_some_and(|it| it.field.is_some()))
+        })
     }
 
     /// The number of recognised titles.

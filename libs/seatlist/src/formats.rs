@@ -1,7 +1,7 @@
 //! Chooses the reader for a file's format.
 
 use crate::parser::{SeatList, SeatListParser};
-use crate::table::Table;
+use crate::table::{Table, TableError};
 use crate::{csv_file, workbook};
 use vestibule_engine::plan::Answers;
 
@@ -24,11 +24,15 @@ pub fn is_workbook(file: &[u8]) -> bool {
 }
 
 impl Table {
-    /// Reads the first `rows_max` rows, detecting the format, the encoding and the delimiter. The error says in English
-    /// why the file is unreadable.
-    pub fn read(file: &[u8], rows_max: usize) -> Result<Self, String> {
+    /// Reads the first `rows_max` rows, detecting the format, the encoding and the delimiter.
+    pub fn read(file: &[u8], rows_max: usize) -> Result<Self, TableError> {
+        Self::read_titled(file, rows_max, |_| false)
+    }
+
+    /// Like [`Self::read`], but prefers a sheet that has a cell with such a title in its first rows.
+    pub fn read_titled(file: &[u8], rows_max: usize, is_title: fn(&str) -> bool) -> Result<Self, TableError> {
         if is_workbook_archive(file) {
-            workbook::read_table(file, rows_max)
+            Ok(workbook::read_table(file, rows_max, is_title)?)
         } else {
             csv_file::read_table(file, rows_max)
         }

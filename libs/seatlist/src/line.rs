@@ -3,8 +3,10 @@
 use std::borrow::Cow;
 use unicode_normalization::UnicodeNormalization;
 
-/// Columns further to the right are ignored.
+/// Columns further to the right are not read.
 pub(crate) const COLUMNS_MAX: usize = 64;
+/// A spreadsheet keeps 15 digits of a number, so it has changed any number from this one on.
+pub(crate) const INEXACT_MIN: f64 = 1e15;
 
 /// The value of a cell.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -13,10 +15,27 @@ pub(crate) enum Cell {
     Empty,
     Text(String),
     Number(f64),
+    /// A number with the text that its format gives, such as `007`, and the currency that the format names.
+    Formatted {
+        value: f64,
+        text: String,
+        currency: Option<&'static str>,
+    },
     /// A date, as a spreadsheet stores it.
     Date(String),
     /// A formula whose result was not saved.
     Formula,
+}
+
+/// How a sheet shows a cell, if the text that is read does not tell.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Appearance {
+    /// The same value in another notation: with separators, decimals or a currency, or as a local date.
+    Decorated,
+    /// The value is rounded or concealed, or its format is not understood.
+    Different,
+    /// The text is struck out.
+    StruckOut,
 }
 
 /// A row with its line number as shown in an editor or spreadsheet.
@@ -24,6 +43,13 @@ pub(crate) enum Cell {
 pub(crate) struct Line {
     pub(crate) number: u64,
     pub(crate) cells: Vec<Cell>,
+    /// The number of line breaks in its quoted cells.
+    pub(crate) line_breaks: u64,
+    pub(crate) is_hidden: bool,
+    /// Whether it has text beyond [`COLUMNS_MAX`].
+    pub(crate) has_more_columns: bool,
+    /// The columns whose cells look different in the sheet.
+    pub(crate) appearances: Vec<(usize, Appearance)>,
 }
 
 impl Cell {
@@ -39,15 +65,25 @@ impl Cell {
     pub(crate) fn text(&self) -> Cow<'_, str> {
         match self {
             Self::Empty | Self::Formula => Cow::Borrowed(""),
-            Self::Text(text) | Self::Date(text) => Cow::Borrowed(text),
+            Self::Text(text) | Self::Date(text) | Self::Formatted { text, .. } => Cow::Borrowed(text),
             Self::Number(number) => Cow::Owned(number.to_string()),
         }
+    }
+
+    /// The bytes of text that it keeps in memory.
+    pub(crate) fn text_len(&self) -> usize {
+        if matches!(self, Self::Number(_)) { 0 } else { self.text().len() }
     }
 }
 
 impl Line {
     pub(crate) fn cell(&self, column: usize) -> &Cell {
         self.cells.get(column).unwrap_or(&Cell::Empty)
+    }
+
+    pub(crate) fn set(&mut self, column: usize, cell: Cell) {
+        self.cells.resize(self.cells.len().max(column + 1), Cell::Empty);
+        self.cells[column] = cell;
     }
 
     /// The cells that are not empty, with their columns.

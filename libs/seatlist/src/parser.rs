@@ -1,24 +1,27 @@
 //! Converts table lines to seats. Omitted values are inherited from the line above, as is common in such lists.
 
-use crate::columns::{Columns, Field, normalise};
-use crate::line::{Cell, Line};
+use crate::columns::{Columns, Field, SeatTitle, is_plural, normalise};
+use crate::differences::{Differences, quoted};
+use crate::header::{self, HEADER_SEARCH_LINES};
+use crate::line::Line;
+use crate::line_counts::{LineCounts, SkipReason};
+use crate::line_kind::LineKind;
 use crate::prices::{self, Price};
+use crate::seat_counts::{self, StatedCounts};
 use crate::seat_names;
+use crate::table::UnreadParts;
 use crate::ticket_types::{ListedTicketType, TicketTypeColumns};
+use crate::totals::{KnownNames, Totals};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use vestibule_engine::plan::{
-    Answers, ExtraArea, ListedSeat, PlanProblems, Question, Remarks, lay_out_with_areas, normalised_seat_key,
+    Answers, ExtraArea, ListedSeat, PlanProblem, PlanProblems, Question, Remarks, lay_out_with_areas,
+    normalised_seat_key,
 };
 use vestibule_engine::{AREA_CAPACITY_MAX, NAME_LEN_MAX, NUMBER_LEN_MAX, SEAT_BLOCKED, check_text};
 
 /// The maximum number of seats in a list.
 pub const SEATS_MAX: usize = 100_000;
-/// The number of lines searched for the header.
-pub(crate) const HEADER_SEARCH_LINES: usize = 50;
-/// Words that start a totals line.
-const TOTALS_WORDS: &str =
-    "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
 
 const WITH_I_AND_O: &str = "the range includes I or O: if the venue has no such letter, write it like “A-H, J-N”";
 
@@ -37,6 +40,8 @@ pub struct SeatList {
     pub warnings: PlanProblems,
     /// Unrecognised remarks about seats, for the organiser to clarify.
     pub questions: Vec<Question>,
+    /// What became of each line. `None` if the file was refused as a whole.
+    pub lines: Option<LineCounts>,
 }
 
 /// A category and what its seats cost.
@@ -80,6 +85,14 @@ pub(crate) struct SeatListParser {
     /// Each category's index in `prices`, and the line where its price first appeared.
     priced: BTreeMap<String, (usize, u64)>,
     ticket_types: TicketTypeColumns,
+    counts: LineCounts,
+    /// The last line that had a problem.
+    refused_line: Option<u64>,
+    known_names: KnownNames,
+    stated_counts: StatedCounts,
+    differences: Differences,
+    /// The letters of a sheet's hidden columns.
+    hidden_columns: Vec<String>,
 }
 
 impl SeatListParser {
@@ -91,30 +104,65 @@ impl SeatListParser {
     pub(crate) fn refused(reason: &str) -> SeatList {
         let mut listing = Self::default();
         listing.problems.push("file".into(), "the file".into(), reason.to_owned());
-        listing.finish()
+        SeatList { lines: None, ..listing.finish() }
     }
 
     pub(crate) fn warn_about_file(&mut self, message: &str) {
         self.warnings.push("file".into(), "the file".into(), message.to_owned());
     }
 
-    pub(crate) fn read(mut self, mut lines: impl Iterator<Item = Result<Line, String>>) -> Result<SeatList, String> {
-        let mut first = lines.by_ref().take(HEADER_SEARCH_LINES).collect::<Result<Vec<Line>, String>>()?;
-        // “Seats” alone may be the list's title, so prefer a line with more recognised columns.
-        let headers =
-            first.iter().enumerate().filter_map(|(at, line)| Some((at, Columns::find(line, &first[at + 1..])?)));
-        let Some((header, columns)) = headers.min_by_key(|(_, columns)| columns.recognised_count() < 2) else {
-            let reason =
-                "the header line is missing: add one like “Section; Row; Seat; Category; Price” above the seats";
-            return Err(reason.to_owned());
-        };
-        self.columns = columns;
-        let lines = first.split_off(header + 1).into_iter().map(Ok).chain(lines);
-        for line in &first[..header] {
-            let title = line.filled().find_map(|(_, cell)| if let Cell::Text(text) = cell { Some(text) } else { None });
-            let title = title.filter(|title| !title.starts_with("sep=") && check_text(title, NAME_LEN_MAX).is_ok());
-            self.title = self.title.or_else(|| title.cloned());
+    pub(crate) fn note_unread_parts(&mut self, sheet: &str, unread: UnreadParts) {
+        if !unread.sheets.is_empty() {
+            self.warn_about_file(&format!("only the sheet “{sheet}” is read, and not {}", quoted(&unread.sheets)));
         }
+        if !unread.hidden_sheets.is_empty() {
+            self.warn_about_file(&format!("these hidden sheets are not read: {}", quoted(&unread.hidden_sheets)));
+        }
+        self.hidden_columns = unread.hidden_columns;
+    }
+
+    /// `total` is the number of lines in the file.
+    pub(crate) fn read(
+        mut self,
+        mut lines: impl Iterator<Item = Result<Line, String>>,
+        total: u64,
+    ) -> Result<SeatList, String> {
+        let first = lines.by_ref().take(HEADER_SEARCH_LINES).collect::<Result<Vec<Line>, String>>()?;
+        let (at, columns) = match header::find_header(&first) {
+            Ok(found) => found,
+            Err(reason) => {
+                self.problems.push("file".into(), "the file".into(), reason);
+                return Ok(SeatList { lines: None, ..self.finish() });
+            }
+        };
+        self.use_columns(columns);
+        self.counts = LineCounts::new(total);
+        let header = first[at].number;
+        let mut seat_lines = 0;
+        for line in first.into_iter().map(Ok).chain(lines) {
+            let line = line?;
+            self.counts.pass(&line);
+            if !line.is_hidden {
+                self.differences.record(&line, &self.columns);
+            }
+            let kind = LineKind::of(&line, header, &self.columns, &self.known_names);
+            seat_lines += usize::from(kind == LineKind::Seats && !line.is_hidden);
+            if line.is_hidden && line.number != header {
+                self.inherit(&line, kind);
+                self.counts.skip(SkipReason::Hidden, line.number);
+            } else {
+                self.read_line(&line, kind);
+            }
+            if self.listed_count.max(seat_lines) > SEATS_MAX {
+                return Err(format!("there are more than {SEATS_MAX} seats up to line {}", line.number));
+            }
+        }
+        self.counts.pass_end();
+        Ok(self.finish())
+    }
+
+    fn use_columns(&mut self, columns: Columns) {
+        self.columns = columns;
         self.ticket_types = TicketTypeColumns::new(&self.columns);
         let unread = self.columns.reduced_price_columns().filter(|column| !self.ticket_types.reads(column));
         let others: Vec<String> =
@@ -127,34 +175,122 @@ impl SeatListParser {
             let is_german = seat.trim_start().starts_with(['p', 's']) && !seat.trim_start().starts_with("se");
             self.section = if is_german { "Saal" } else { "Hall" }.to_owned();
         }
-        let mut count = 0;
-        for line in lines {
-            let line = line?;
-            if let Some((at, _)) = line.filled().find(|(_, cell)| **cell == Cell::Formula) {
-                if !is_totals_line(&line) {
-                    let message = "the formula has no result: open the file in a spreadsheet, and save it again";
-                    let place = format!("line {}, column {}", line.number, self.title_of(at));
-                    self.problems.push(format!("lines[{}]", line.number), place, message.to_owned());
-                }
-            } else if !self.handle_non_seat_line(&line) {
-                self.add(&line);
-                count += 1;
+        let title = self.columns.at(Field::Seat).map(|column| column.title.clone()).unwrap_or_default();
+        match self.columns.seat_title() {
+            SeatTitle::First if !self.columns.has_span_end() => {
+                self.warn_about_file(&format!("only the seats under “{title}” are read: add a column “Last seat”"))
             }
-            if self.listed_count.max(count) > SEATS_MAX {
-                return Err(format!("there are more than {SEATS_MAX} seats up to line {}", line.number));
-            }
+            SeatTitle::Count => self.warn_about_file(&format!("the seats that “{title}” counts are numbered from 1")),
+            SeatTitle::First | SeatTitle::Plain => {}
         }
-        Ok(self.finish())
+    }
+
+    /// Reads a line, and counts it as read, skipped or refused.
+    fn read_line(&mut self, line: &Line, kind: LineKind) {
+        let place = || format!("line {}", line.number);
+        let path = || format!("lines[{}]", line.number);
+        let reason = match kind {
+            LineKind::Blank => Some(SkipReason::Blank),
+            LineKind::Title => {
+                if header::looks_like_seats(line, &self.columns) {
+                    let message = "this line is above the header, and is not read: move the header to the top";
+                    self.warnings.push(path(), place(), message.to_owned());
+                } else if self.title.is_none() {
+                    self.title = header::title(line).cloned();
+                }
+                Some(SkipReason::Title)
+            }
+            LineKind::Header => {
+                if let Some(field) = self.columns.moved_in(line).and_then(|column| column.field) {
+                    self.problem(line, field, "this header has other columns than the first one");
+                }
+                Some(SkipReason::Header)
+            }
+            LineKind::Totals(totals) => {
+                if totals == Totals::Likely {
+                    let message = "this line is taken for totals, and is not read: if it has places, write them like “1-12” or “300 standing”";
+                    self.warnings.push(path(), place(), message.to_owned());
+                }
+                Some(SkipReason::Totals)
+            }
+            LineKind::UnsavedFormula(at) => {
+                let message = "the formula has no result: open the file in a spreadsheet, and save it again";
+                self.problems.push(path(), format!("{}, column {}", place(), self.title_of(at)), message.to_owned());
+                self.refused_line = Some(line.number);
+                None
+            }
+            LineKind::Heading(name) => {
+                self.warn_unused_heading();
+                let excerpt = name.chars().take(NAME_LEN_MAX).collect();
+                self.block = name;
+                self.enter_section(line);
+                if self.refused_line != Some(line.number) {
+                    // The next line decides how this one counts.
+                    self.heading = Some((line.number, excerpt));
+                    return;
+                }
+                None
+            }
+            LineKind::Seats => {
+                self.add(line);
+                None
+            }
+        };
+        match reason {
+            _ if self.refused_line == Some(line.number) => self.counts.refused.push(line.number),
+            Some(reason) => self.counts.skip(reason, line.number),
+            None => self.counts.read += 1,
+        }
+    }
+
+    /// Takes from a hidden line only what the empty cells below it repeat, so that a filter moves no seat to another
+    /// section or row.
+    fn inherit(&mut self, line: &Line, kind: LineKind) {
+        let problems = std::mem::take(&mut self.problems);
+        let warnings = std::mem::take(&mut self.warnings);
+        let heading = self.heading.take();
+        if let LineKind::Heading(name) = kind {
+            self.block = name;
+            self.enter_section(line);
+        } else if kind == LineKind::Seats {
+            let is_named = self.follow_section(line);
+            if self.read_rows(line).is_err() {
+                self.rows.clear();
+            }
+            let price = self.price(line);
+            self.follow_category(line, price.as_ref(), is_named);
+        }
+        self.problems = problems;
+        self.warnings = warnings;
+        self.heading = heading;
     }
 
     fn finish(mut self) -> SeatList {
         if self.seats.is_empty() && self.problems.is_empty() {
             self.problems.push("file".into(), "the file".into(), "it contains no seats".into());
+        } else if self.problems.is_empty() && self.seats.iter().all(|seat| seat.category.is_empty()) {
+            let message = "no seat has a category or a price, so none could be sold";
+            self.problems.push("file".into(), "the file".into(), message.into());
         }
+        let mut notes = self.differences.warnings(&self.counts);
+        if !self.hidden_columns.is_empty() {
+            let message = format!("these hidden columns are not read: {}", self.hidden_columns.join(", "));
+            // They may be the cause of the problems.
+            if self.problems.is_empty() {
+                notes.push(message)
+            } else {
+                self.problems.push("file".into(), "the file".into(), message)
+            }
+        }
+        // They come first, because only the first warnings are shown.
+        let notes =
+            notes.into_iter().map(|message| PlanProblem { path: "file".into(), place: "the file".into(), message });
+        self.warnings.named.splice(..0, notes);
+        self.stated_counts.check(&self.seats, &self.areas, &self.columns, &mut self.warnings);
         self.warn_possible_counts();
         self.warn_unused_heading();
         if self.columns.at(Field::Row).is_none() {
-            infer_rows(&mut self.seats);
+            seat_names::infer_rows(&mut self.seats);
         }
         let name = |at: usize| [&*self.seats[at].section, &*self.seats[at].row, &*self.seats[at].number];
         let remarks = std::mem::take(&mut self.remarks);
@@ -181,12 +317,14 @@ impl SeatListParser {
         let plan = lay_out_with_areas(self.title.as_deref().unwrap_or("Seat list"), &seats, &areas);
         let prices = self.prices;
         let ticket_types = self.ticket_types.finish();
-        SeatList { plan, prices, ticket_types, problems: self.problems, warnings: self.warnings, questions }
+        let lines = Some(self.counts);
+        SeatList { plan, prices, ticket_types, problems: self.problems, warnings: self.warnings, questions, lines }
     }
 
     /// Warns about a text-only line that was not used as a section heading. It may be a remark about seats.
     fn warn_unused_heading(&mut self) {
         if let Some((number, text)) = self.heading.take() {
+            self.counts.skip(SkipReason::Remark, number);
             let message = format!("“{text}” is not read: a remark counts only in the line of its seats");
             self.warnings.push(format!("lines[{number}]"), format!("line {number}"), message);
         }
@@ -199,6 +337,9 @@ impl SeatListParser {
     /// Warns about rows with a single number that may be a count: a high one, one without a row, or one under a plural
     /// header such as “Plätze”.
     fn warn_possible_counts(&mut self) {
+        if self.columns.has_span_end() {
+            return;
+        }
         let has_plural_title = self.columns.at(Field::Seat).is_some_and(|column| is_plural(&column.title));
         let seats: Vec<(&[String; 3], &u64)> = self.lines.iter().collect();
         let mut alone = Vec::new();
@@ -219,48 +360,24 @@ impl SeatListParser {
     }
 
     fn text(&self, line: &Line, field: Field) -> String {
-        self.columns.at(field).map(|column| line.cell(column.at).text().into_owned()).unwrap_or_default()
-    }
-
-    fn location(&self, line: &Line, field: Field) -> String {
-        match self.columns.at(field) {
-            Some(column) => format!("line {}, column {}", line.number, column.title),
-            None => format!("line {}", line.number),
-        }
+        self.columns.text(line, field)
     }
 
     fn problem(&mut self, line: &Line, field: Field, message: impl Into<String>) {
-        self.problems.push(format!("lines[{}]", line.number), self.location(line, field), message.into());
+        self.refused_line = Some(line.number);
+        self.problems.push(
+            format!("lines[{}]", line.number),
+            self.columns.location(line.number, field),
+            message.into(),
+        );
     }
 
     fn warn(&mut self, line: &Line, field: Field, message: impl Into<String>) {
-        self.warnings.push(format!("lines[{}]", line.number), self.location(line, field), message.into());
-    }
-
-    /// Handles a line without seats: a blank line, totals, a repeated header or a section heading. Returns whether it
-    /// was one.
-    fn handle_non_seat_line(&mut self, line: &Line) -> bool {
-        let mut filled = line.filled();
-        let Some((at, first)) = filled.next() else { return true };
-        let is_alone = filled.next().is_none();
-        let has_gap = [Field::Row, Field::Seat, Field::Category].iter().any(|&field| self.text(line, field).is_empty());
-        if has_gap && is_totals_line(line) {
-            return true;
-        }
-        if self.columns.at(Field::Seat).is_some_and(|seat| line.cell(seat.at).text() == seat.title) {
-            return true;
-        }
-        let section = self.columns.at(Field::Section).map(|column| column.at);
-        let is_seat = self.columns.at(Field::Seat).is_some_and(|column| column.at == at);
-        if is_alone && !is_seat && section.is_none_or(|section| section == at) && matches!(first, Cell::Text(_)) {
-            let name = first.text().into_owned();
-            self.warn_unused_heading();
-            self.heading = Some((line.number, name.chars().take(NAME_LEN_MAX).collect()));
-            self.block = name;
-            self.enter_section(line);
-            return true;
-        }
-        false
+        self.warnings.push(
+            format!("lines[{}]", line.number),
+            self.columns.location(line.number, field),
+            message.into(),
+        );
     }
 
     /// Switches to the section named by the current level and block.
@@ -277,12 +394,14 @@ impl SeatListParser {
         if let Err(fault) = check_text(&section, NAME_LEN_MAX) {
             self.problem(line, Field::Section, format!("the name {fault}"));
         }
+        [&section, &self.level, &self.block].into_iter().for_each(|name| self.known_names.insert(name));
         self.section = section;
         self.rows.clear();
         self.category.clear();
     }
 
-    fn add(&mut self, line: &Line) {
+    /// Switches to the line's section. Returns whether the line names one.
+    fn follow_section(&mut self, line: &Line) -> bool {
         let [level, block] = [Field::Level, Field::Section].map(|field| self.text(line, field));
         let is_named = !level.is_empty() || !block.is_empty();
         if !level.is_empty() && level != self.level {
@@ -293,10 +412,17 @@ impl SeatListParser {
             self.warn_unused_heading();
             self.block = block;
         }
-        self.heading = None;
+        if let Some((number, _)) = self.heading.take() {
+            self.counts.skip(SkipReason::SectionHeading, number);
+        }
         if is_named {
             self.enter_section(line);
         }
+        is_named
+    }
+
+    fn add(&mut self, line: &Line) {
+        let is_named = self.follow_section(line);
         if self.section.is_empty() {
             return self.problem(line, Field::Section, "the seat has no section");
         }
@@ -305,12 +431,15 @@ impl SeatListParser {
             Some((field, count)) => self.add_area(line, field, &count, is_named),
             None => self.add_seats(line, is_named),
         }
+        self.stated_counts.record(line, &self.columns, first..self.seats.len());
         self.record_remarks(line, first..self.seats.len());
     }
 
     /// Returns the column and value of a line's standing capacity.
     fn standing_capacity(&self, line: &Line) -> Option<(Field, String)> {
-        let [row, seat, capacity] = [Field::Row, Field::Seat, Field::Capacity].map(|field| self.text(line, field));
+        let has_count = self.text(line, Field::Capacity).is_empty() && !self.text(line, Field::SeatCount).is_empty();
+        let counted = if has_count { Field::SeatCount } else { Field::Capacity };
+        let [row, seat, capacity] = [Field::Row, Field::Seat, counted].map(|field| self.text(line, field));
         if let Some(count) = seat_names::standing_capacity(&seat) {
             return Some((Field::Seat, count.to_owned()));
         }
@@ -326,7 +455,7 @@ impl SeatListParser {
             self.columns.at(Field::Capacity).is_some_and(|column| seat_names::is_standing(&column.title));
         let has_no_seat = seat_names::is_standing(&seat)
             || seat.is_empty() && (is_of_standing || row.is_empty() || seat_names::is_standing(&row));
-        has_no_seat.then_some((Field::Capacity, capacity)).filter(|(_, count)| !count.is_empty() || !seat.is_empty())
+        has_no_seat.then_some((counted, capacity)).filter(|(_, count)| !count.is_empty() || !seat.is_empty())
     }
 
     fn add_area(&mut self, line: &Line, field: Field, count: &str, is_named: bool) {
@@ -377,8 +506,8 @@ impl SeatListParser {
         if let Err(reason) = self.read_rows(line) {
             return self.problem(line, Field::Row, reason);
         }
-        let seats = match seat_names::seats(seat_names::split_remark(&self.text(line, Field::Seat)).0) {
-            Err(reason) => return self.problem(line, Field::Seat, reason),
+        let seats = match seat_counts::seats_of(line, &self.columns) {
+            Err((field, reason)) => return self.problem(line, field, reason),
             Ok(seats) => seats,
         };
         if seats.are_ambiguous {
@@ -461,6 +590,7 @@ impl SeatListParser {
         if self.spellings.insert(exactly, (name.to_owned(), line.number)).is_some() {
             return;
         }
+        self.known_names.insert(name);
         let [normalised, ..] = normalised_seat_key(&normalise(name), "", "");
         if normalised.is_empty() {
             return;
@@ -498,19 +628,24 @@ impl SeatListParser {
         self.seats.push(seat);
     }
 
-    /// Returns a line's category and records its price. Without a category column, each price becomes a category.
-    /// Without prices either, each section does.
+    /// Switches to the line's category. Without a category column, each price becomes a category. Without prices
+    /// either, each section does.
+    fn follow_category(&mut self, line: &Line, price: Option<&Price>, is_named: bool) {
+        let category = self.text(line, Field::Category);
+        match (self.columns.at(Field::Category), self.columns.at(Field::Price), price) {
+            (None, Some(column), Some(price)) => self.category = prices::category_name(column, line, price),
+            (None, None, _) => self.category.clone_from(&self.section),
+            // A line that inherits its section also inherits its category.
+            _ if category.is_empty() && !is_named => {}
+            _ => self.category = category,
+        }
+    }
+
+    /// Returns a line's category and records its price.
     fn category_of(&mut self, line: &Line, is_named: bool) -> String {
         let price = self.price(line);
-        let mut category = self.text(line, Field::Category);
-        match (self.columns.at(Field::Category), &price) {
-            (None, Some(price)) => category = price.to_string(),
-            (None, None) if self.columns.at(Field::Price).is_none() => category.clone_from(&self.section),
-            // A line that inherits its section also inherits its category.
-            _ if category.is_empty() && !is_named => category.clone_from(&self.category),
-            _ => {}
-        }
-        self.category.clone_from(&category);
+        self.follow_category(line, price.as_ref(), is_named);
+        let category = self.category.clone();
         if let Some(price) = price.filter(|_| !category.is_empty()) {
             self.record_price(line, &category, price);
         }
@@ -530,39 +665,9 @@ impl SeatListParser {
             self.priced.insert(category.to_owned(), (self.prices.len(), line.number));
             return self.prices.push(CategoryPrice { category: category.to_owned(), price: Some(price) });
         };
-        if let Some(known) = self.prices[at].price.clone().filter(|known| *known != price) {
+        if let Some(known) = self.prices[at].price.clone().filter(|known| !known.agrees_with(&price)) {
             self.prices[at].price = None;
             self.warn(line, Field::Price, format!("“{category}” costs {price} here and {known} in line {first}"));
         }
     }
-}
-
-/// Whether the line is a totals line.
-fn is_totals_line(line: &Line) -> bool {
-    let first = line.filled().next().map(|(_, cell)| normalise(&cell.text())).unwrap_or_default();
-    first.split_whitespace().next().is_some_and(|word| TOTALS_WORDS.split(' ').any(|sum| sum == word))
-}
-
-/// Infers rows from seat names such as A1, A2 and B1, for lists without a row column.
-fn infer_rows(seats: &mut [ListedSeat]) {
-    let split = |seat: &ListedSeat| {
-        let name = seat.number.replacen(['-', ' '], "", 1);
-        let both = seat_names::split_prefix_and_number(&name).filter(|(row, _)| (1..=2).contains(&row.len()));
-        both.map(|(row, number)| (row.to_owned(), number.to_owned()))
-    };
-    let names: Vec<_> = seats.iter().map(split).collect();
-    let mut rows = names.iter().flatten().map(|(row, _)| row);
-    if rows.next().is_some_and(|first| rows.any(|row| row != first)) {
-        for (seat, name) in seats.iter_mut().zip(names) {
-            if let Some((row, number)) = name {
-                seat.row = row;
-                seat.number = number;
-            }
-        }
-    }
-}
-
-/// Whether a column title is a plural word for seats.
-fn is_plural(title: &str) -> bool {
-    normalise(title).split_whitespace().any(|word| matches!(word, "seats" | "platze" | "sitze" | "sitzplatze"))
 }

@@ -75,6 +75,12 @@ impl Price {
         self.thousandths.saturating_mul(10_i64.pow(decimals)).saturating_add(500) / 1_000
     }
 
+    /// Whether the amounts are equal, and the currencies too if both are known.
+    pub(crate) fn agrees_with(&self, other: &Self) -> bool {
+        let mut currencies = self.currency.iter().zip(&other.currency);
+        self.thousandths == other.thousandths && currencies.all(|(own, other)| own == other)
+    }
+
     /// Parses user input as a price in the currency `code`, and returns minor units.
     pub fn typed(text: &str, code: &str, decimals: u32) -> Result<i64, PriceError> {
         let price = read(text, Some((code, decimals)))?;
@@ -94,6 +100,11 @@ fn currencies(sign: &str) -> Option<&'static str> {
         true => Some(*codes),
         false => codes.split(' ').find(|code| *code == sign),
     })
+}
+
+/// The currencies that the literal text of a number format stands for, separated by spaces.
+pub(crate) fn currency_of_sign(sign: &str) -> Option<&'static str> {
+    currencies(sign.to_uppercase().trim_end_matches('.'))
 }
 
 /// Returns the currency in a column title, if it is unambiguous.
@@ -195,11 +206,23 @@ pub(crate) fn of_cell(column: &Column, line: &Line) -> Option<Result<Price, Stri
     let found = match line.cell(column.at) {
         Cell::Empty | Cell::Formula => return None,
         Cell::Number(number) => of_number(*number),
+        Cell::Formatted { value, currency, .. } => {
+            of_number(*value).map(|price| Price { currency: currency.map(str::to_owned), ..price })
+        }
         Cell::Date(date) => Err(format!("“{date}” is a date, not a price")),
         Cell::Text(text) => price(text),
     };
     let of_column = || currency_of_title(&column.title).map(str::to_owned);
     Some(found.map(|Price { thousandths, currency }| Price { thousandths, currency: currency.or_else(of_column) }))
+}
+
+/// The name of the category that a line's price forms. A cell's number format does not change it.
+pub(crate) fn category_name(column: &Column, line: &Line, price: &Price) -> String {
+    let mut price = price.clone();
+    if matches!(line.cell(column.at), Cell::Formatted { .. }) {
+        price.currency = currency_of_title(&column.title).map(str::to_owned);
+    }
+    price.to_string()
 }
 
 /// Converts a numeric cell, which has no separators, to a price.

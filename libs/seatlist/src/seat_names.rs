@@ -1,7 +1,7 @@
 //! Parses row and seat names, including ranges and lists.
 
 use crate::columns::normalise;
-use vestibule_engine::plan::is_mark;
+use vestibule_engine::plan::{ListedSeat, is_mark};
 
 /// The maximum number of seats in a range.
 const RANGE_MAX: u64 = 1_000;
@@ -149,6 +149,25 @@ pub(crate) fn rows(text: &str) -> Result<Seats, String> {
     let several = seats(text).ok().filter(|rows| !is_name && !rows.are_ambiguous);
     let one = || Seats { numbers: vec![text.to_owned()], are_ambiguous: may_be_several(text), have_i_or_o: false };
     Ok(several.unwrap_or_else(one))
+}
+
+/// Infers rows from seat names such as A1, A2 and B1, for lists without a row column.
+pub(crate) fn infer_rows(seats: &mut [ListedSeat]) {
+    let split = |seat: &ListedSeat| {
+        let name = seat.number.replacen(['-', ' '], "", 1);
+        let both = split_prefix_and_number(&name).filter(|(row, _)| (1..=2).contains(&row.len()));
+        both.map(|(row, number)| (row.to_owned(), number.to_owned()))
+    };
+    let names: Vec<_> = seats.iter().map(split).collect();
+    let mut rows = names.iter().flatten().map(|(row, _)| row);
+    if rows.next().is_some_and(|first| rows.any(|row| row != first)) {
+        for (seat, name) in seats.iter_mut().zip(names) {
+            if let Some((row, number)) = name {
+                seat.row = row;
+                seat.number = number;
+            }
+        }
+    }
 }
 
 /// Whether the text means standing room.

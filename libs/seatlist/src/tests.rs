@@ -1,5 +1,7 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on fails")]
 
+mod lines;
+mod sheets;
 mod venues;
 
 use super::*;

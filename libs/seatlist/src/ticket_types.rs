@@ -57,7 +57,7 @@ impl TicketTypeColumns {
                 Some(Ok(price)) => {
                     let entry = by_category.entry(category.to_owned());
                     let (stored, first) = entry.or_insert_with(|| (Some(price.clone()), line.number));
-                    let Some(known) = stored.take_if(|known| *known != price) else { continue };
+                    let Some(known) = stored.take_if(|known| !known.agrees_with(&price)) else { continue };
                     format!("“{category}” costs {price} here and {known} in line {first}")
                 }
                 // A text without digits is a remark about the seats.

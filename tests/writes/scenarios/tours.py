@@ -2,6 +2,7 @@
 
 from api_client import Client
 from organisation import Organisation
+from transport import Upload
 from values import in_days, prices
 
 
@@ -30,6 +31,8 @@ def presale_codes(organisation: Organisation, caller: Client) -> None:
     showtime = organisation.new_showtime(method="fifo")
     setup.call("PATCH /showtimes/{showtime}/entry", showtime, body={"admits": "invited"})
     caller.call("PATCH /showtimes/{showtime}/shared-code", showtime, body={"code": "FANCLUB2027", "maxOrders": 100})
+    code_list = Upload("text/csv", b"Code\nFAN7K2M9XQ\n")
+    caller.call("POST /showtimes/{showtime}/invitation-codes/preview", showtime, body=code_list)
     released, revoked = setup.call("POST /showtimes/{showtime}/invitation-codes", showtime, body={"count": 2})["codes"]
     for code in (released, revoked):
         organisation.new_guest().unrecorded().call("POST /showtimes/{showtime}/entry", showtime, body={"code": code})

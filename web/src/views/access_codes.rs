@@ -1,6 +1,6 @@
 //! The pages where staff look up and import access codes.
 
-use super::{Forms, OrderLink, PageView, Show};
+use super::{Forms, ListLinesView, OrderLink, PageView, Show};
 use serde::Serialize;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -28,12 +28,19 @@ pub struct ConfirmCodes {
     pub show: Show,
     /// Gateways store nothing, so the form carries all codes. The page shows the first few and the last.
     pub codes: Vec<String>,
-    pub duplicates: usize,
-    pub header_line: Option<u64>,
+    pub lines: ListLinesView,
     pub unusual: Option<UnusualCode>,
     /// A list without any digit may be a list of names.
     pub lacks_digits: bool,
+    /// The numbers of the first lines whose code the sheet shows in another format. Empty if there are none.
+    pub reformatted_lines: String,
+    /// The same for codes that are struck out.
+    pub struck_out_lines: String,
+    pub hidden_row_count: u64,
+    /// The columns' letters.
+    pub hidden_columns: Vec<String>,
     pub unread_sheets: Vec<String>,
+    pub hidden_sheets: Vec<String>,
     pub is_for_all_dates: bool,
 }
 

@@ -1,7 +1,7 @@
 //! The planner: a step-by-step wizard for a new sale. Fields hold the raw input, so that a rejected form is redisplayed
 //! as submitted.
 
-use super::{InheritedView, Moment, Money, PageView, Readiness, ShowtimeListRow};
+use super::{InheritedView, ListLinesView, Moment, Money, PageView, Readiness, ShowtimeListRow};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -141,6 +141,8 @@ pub struct VenueStep {
     pub rows: String,
     /// Errors and warnings about the file, in English: the page translates them.
     pub notes: Vec<PlanNote>,
+    /// What became of each line of a seat list.
+    pub lines: Option<ListLinesView>,
     /// A drawing of the venue, or of what could be read from the file.
     pub drawing: Option<Drawing>,
     /// The form field for standing capacity.

@@ -467,15 +467,15 @@ codes-ask = { $count ->
 codes-check = Bitte prüfen Sie, ob das Ihre Codes sind. Nach dem Import lassen sie sich nicht mehr anzeigen.
 codes-unusual = In Zeile { $line } steht „{ $code }“. Die meisten anderen Codes haben eine andere Länge. Bitte prüfen Sie, ob der Code vollständig ist.
 codes-no-digits = Keiner dieser Codes enthält eine Ziffer. Wenn es Namen oder Wörter sind, kann sie jeder erraten.
-codes-sheets = Wir haben nur das erste Tabellenblatt gelesen, nicht aber: { $names }.
-codes-header = { $line ->
-    [1] Zeile 1 ist die Kopfzeile und wird nicht importiert.
-   *[other] Zeile { $line } ist die Kopfzeile. Sie und die Zeilen darüber werden nicht importiert.
+codes-sheets = Wir haben nur ein Tabellenblatt gelesen, nicht aber: { $names }.
+codes-hidden-sheets = Diese ausgeblendeten Tabellenblätter haben wir nicht gelesen: { $names }.
+codes-hidden-columns = Diese ausgeblendeten Spalten haben wir nicht gelesen: { $names }.
+codes-hidden-rows = { $count ->
+    [one] { $count } Zeile ist ausgeblendet oder herausgefiltert und wird nicht importiert.
+   *[other] { $count } Zeilen sind ausgeblendet oder herausgefiltert und werden nicht importiert.
 }
-codes-duplicates = { $count ->
-    [one] { $count } Zeile wiederholt einen Code und wird nicht mitgezählt.
-   *[other] { $count } Zeilen wiederholen einen Code und werden nicht mitgezählt.
-}
+codes-reformatted = Ihre Tabelle zeigt die Codes in diesen Zeilen in einem anderen Format, als wir sie lesen: { $lines }. Bitte vergleichen Sie sie mit den verschickten Codes oder formatieren Sie die Spalte als Text.
+codes-struck-out = Die Codes in diesen Zeilen sind durchgestrichen, werden aber importiert: { $lines }. Löschen Sie die Zeilen oder blenden Sie sie aus, um sie wegzulassen.
 codes-all-dates = Jeder Code gilt einmal an jedem kommenden Termin dieser Veranstaltung.
 codes-import = { $count ->
     [one] { $count } Code importieren

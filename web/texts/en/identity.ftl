@@ -467,15 +467,15 @@ codes-ask = { $count ->
 codes-check = Please check that these are your codes. You won’t be able to view them after the import.
 codes-unusual = Line { $line } has “{ $code }”, which differs in length from most other codes. Please check that it’s complete.
 codes-no-digits = None of these codes has a digit. If they are names or words, anybody could guess them.
-codes-sheets = We read only the first sheet, and not these: { $names }.
-codes-header = { $line ->
-    [1] Line 1 is the header, so it won’t be imported.
-   *[other] Line { $line } is the header, so it and the lines above it won’t be imported.
+codes-sheets = We read only one sheet, and not these: { $names }.
+codes-hidden-sheets = We didn’t read these hidden sheets: { $names }.
+codes-hidden-columns = We didn’t read these hidden columns: { $names }.
+codes-hidden-rows = { $count ->
+    [one] { $count } row is hidden or filtered out, so it won’t be imported.
+   *[other] { $count } rows are hidden or filtered out, so they won’t be imported.
 }
-codes-duplicates = { $count ->
-    [one] { $count } line repeats an earlier code and isn’t counted.
-   *[other] { $count } lines repeat an earlier code and aren’t counted.
-}
+codes-reformatted = Your sheet shows the codes in these lines in another format than we read them: { $lines }. Please compare them with the codes that you sent out, or format the column as text.
+codes-struck-out = The codes in these lines are struck out, but will be imported: { $lines }. Delete or hide their rows to leave them out.
 codes-all-dates = Each code will be valid once on each upcoming date of this event.
 codes-import = { $count ->
     [one] Import { $count } code

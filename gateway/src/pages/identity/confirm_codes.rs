@@ -1,13 +1,16 @@
 //! The page that shows how a list of access codes was read, before it is imported.
 
 use super::shared::PageResult;
+use crate::common::list_lines::list_lines;
 use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::list_lines_view;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::CodeList;
 use crate::tokens::Caller;
 use http::StatusCode;
 use vestibule_engine::ShowtimeId;
+use vestibule_seatlist::SkipReason;
 use vestibule_web::views::{ConfirmCodes, UnusualCode};
 
 pub(super) async fn render(
@@ -22,11 +25,15 @@ pub(super) async fn render(
     let view = ConfirmCodes {
         show: show_with_changes(&showtime, Some(&event)),
         codes: list.codes.clone(),
-        duplicates: list.duplicates,
-        header_line: list.header_line,
+        lines: list_lines_view(&list_lines(&list.lines)),
         unusual: list.unusual.as_ref().map(|code| UnusualCode { line: code.line, text: code.text.clone() }),
-        lacks_digits: !list.codes.iter().any(|code| code.contains(char::is_numeric)),
-        unread_sheets: list.unread_sheets.clone(),
+        lacks_digits: list.lacks_digits(),
+        reformatted_lines: list.reformatted.to_string(),
+        struck_out_lines: list.struck_out.to_string(),
+        hidden_row_count: list.lines.skipped.get(&SkipReason::Hidden).map_or(0, |lines| lines.count),
+        hidden_columns: list.unread.hidden_columns.clone(),
+        unread_sheets: list.unread.sheets.clone(),
+        hidden_sheets: list.unread.hidden_sheets.clone(),
         is_for_all_dates,
     };
     let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };

@@ -15,6 +15,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::ZONES;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::list_lines_view;
 use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, VENUE_PROFILE_FIELDS, VenueChange};
 use crate::tokens::Caller;
@@ -23,7 +24,7 @@ use axum::response::Response;
 use std::time::Duration;
 use vestibule_engine::{Profile, VenueDetails, VenueId, venue_digest};
 use vestibule_web::views::{
-    Forms, ListErrorView, NewVenuePage, PlanCorrection, PlanNote, VenueListPage, VenuePage, VenueStep,
+    Forms, ListErrorView, ListLinesView, NewVenuePage, PlanCorrection, PlanNote, VenueListPage, VenuePage, VenueStep,
 };
 
 const PATH: &str = "/organiser/settings/venues";
@@ -59,15 +60,16 @@ pub(crate) async fn create(caller: Caller, visit: Visit, request: Request) -> Re
     };
     let known = with_retry(|| app.catalogue.list_own_venues(caller)).await?;
     let venue = find_or_create(&app, caller, &form, &known, &mut parsed).await?;
-    if parsed.notes.is_empty() {
+    if parsed.notes.is_empty() && parsed.lines.is_none() {
         return visit.redirect(&format!("{PATH}/{venue}?done=venue"), None, None);
     }
-    // Warnings about the file are not stored, so a redirect would lose them.
+    // The warnings and line counts of the file are not stored, so a redirect would lose them.
+    let lines = parsed.lines.as_ref().map(list_lines_view);
     render_venue(
         venue,
         caller,
         visit,
-        VenueFeedback { done: Some("venue"), notes: parsed.notes, ..VenueFeedback::default() },
+        VenueFeedback { done: Some("venue"), notes: parsed.notes, lines, ..VenueFeedback::default() },
     )
     .await
 }
@@ -153,6 +155,7 @@ pub(super) struct VenueFeedback<'a> {
     pub(super) refused: Option<RejectedForm<'a>>,
     /// Warnings about the uploaded file.
     pub(super) notes: Vec<PlanNote>,
+    pub(super) lines: Option<ListLinesView>,
     pub(super) correction: PlanCorrection,
     pub(super) list_error: Option<ListErrorView>,
 }
@@ -161,7 +164,7 @@ pub(super) async fn render_venue(
     id: VenueId,
     caller: Caller,
     mut visit: Visit,
-    VenueFeedback { done, refused, notes, correction, list_error }: VenueFeedback<'_>,
+    VenueFeedback { done, refused, notes, lines, correction, list_error }: VenueFeedback<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (venue, profile) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
@@ -177,7 +180,7 @@ pub(super) async fn render_venue(
     let page = VenuePage {
         id: id.to_string(),
         forms: Forms { list_error, ..form_state(&mut visit, &fields(&venue, &profile), refused, done) },
-        now: VenueStep { taken, drawing, zones: ZONES.clone(), notes, labels, ..VenueStep::default() },
+        now: VenueStep { taken, drawing, zones: ZONES.clone(), notes, lines, labels, ..VenueStep::default() },
         correction: PlanCorrection { bands, ..correction },
     };
     render_settings_page(caller, visit, format!("{PATH}/{id}"), is_refused, page).await

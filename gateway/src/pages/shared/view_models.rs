@@ -5,12 +5,15 @@ use crate::common::list_error::ListError;
 pub(crate) use crate::common::validation::order_number;
 use crate::services::{OrderWithShowtime, current_lines};
 use std::collections::BTreeMap;
+use vestibule_api::bodies::preview::ListLines;
 use vestibule_engine::{HoldId, LineId, OrderLines, Places, PriceList, SeatId, ShowtimeRecord, Timestamp};
 use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
+use vestibule_seatlist::LineSet;
 use vestibule_web::views::{
-    HoldItem, ListErrorView, Moment, Money, Pass, PassState, PricedItems, PricedLine, SeatKind, SeatName, Show,
+    HoldItem, ListErrorView, ListLinesView, Moment, Money, Pass, PassState, PricedItems, PricedLine, SeatKind,
+    SeatName, Show, UnreadLines,
 };
 
 pub(crate) fn money(money: vestibule_engine::Money) -> Money {
@@ -67,6 +70,17 @@ pub(crate) fn show_of_record(record: &ShowtimeRecord, event: &CachedEvent) -> Sh
 
 pub(crate) fn list_error_view(ListError { line, column, text, reason }: ListError) -> ListErrorView {
     ListErrorView { line, column, text, reason }
+}
+
+pub(crate) fn list_lines_view(lines: &ListLines) -> ListLinesView {
+    let skipped = lines.skipped.iter().map(|it| (it.reason.as_str(), it.count, &it.first));
+    let groups = skipped.chain([("refused", lines.refused.count, &lines.refused.first)]);
+    let unread = groups.filter(|(_, count, _)| *count > 0).map(|(reason, count, first)| UnreadLines {
+        reason: reason.to_owned(),
+        count,
+        numbers: LineSet { count, first: first.clone() }.to_string(),
+    });
+    ListLinesView { total: lines.total, read: lines.read, unread: unread.collect() }
 }
 
 fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {

@@ -3,6 +3,7 @@
 use super::service::CatalogueService;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::{IdempotencyKey, step};
+use crate::common::list_lines::list_lines;
 use crate::common::validation::{check_line, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
@@ -13,6 +14,7 @@ use serde_json::value::RawValue;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use vestibule_api::bodies::preview::ListLines;
 use vestibule_engine::plan::{self, Answers, ExtraArea, PlanProblems, Question};
 use vestibule_engine::{
     ChangeProfile, CreateVenue, DescribeVenue, DirectoryCommand, GetProfiles, GetVenues, Outcome, Profile, ProfileOf,
@@ -33,6 +35,8 @@ pub(crate) struct VenueFile {
     pub(crate) problems: PlanProblems,
     pub(crate) warnings: PlanProblems,
     pub(crate) questions: Vec<Question>,
+    /// What became of each line of a seat list.
+    pub(crate) lines: Option<ListLines>,
     /// The seating plan in the file, or the one made from a seat list.
     pub(crate) plan: Option<Box<RawValue>>,
 }
@@ -108,7 +112,17 @@ fn parse_seat_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
     let plan = Some(RawValue::from_string(list.plan)?);
     let prices = list.prices;
     let ticket_types = list.ticket_types;
-    Ok(VenueFile { map, prices, ticket_types, problems, warnings: list.warnings, questions: list.questions, plan })
+    let lines = list.lines.as_ref().map(list_lines);
+    Ok(VenueFile {
+        map,
+        prices,
+        ticket_types,
+        problems,
+        warnings: list.warnings,
+        questions: list.questions,
+        lines,
+        plan,
+    })
 }
 
 /// The details of a new venue.

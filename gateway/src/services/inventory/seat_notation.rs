@@ -5,7 +5,7 @@ use crate::cache::Layout;
 use crate::common::list_error::ListError;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Places, RowSpan, SeatId, SeatRow, Section};
-use vestibule_seatlist::{SeatColumns, Table, TableRow, seat_numbers};
+use vestibule_seatlist::{SeatColumns, Table, TableError, TableRow, seat_numbers};
 
 /// The maximum number of input lines.
 const LINES_MAX: usize = 2_000;
@@ -32,8 +32,15 @@ pub(crate) fn parse_seats(text: &str, layout: &Layout) -> Result<Vec<SeatId>, Li
         seats.extend(meant);
         Ok(())
     };
-    // Typed lines need not be valid CSV.
-    let table = Table::read(text.as_bytes(), usize::MAX).unwrap_or_default();
+    let has_header =
+        || Table::read(text.as_bytes(), 1).is_ok_and(|it| it.rows.iter().any(|row| row.seat_columns().is_some()));
+    let table = match Table::read(text.as_bytes(), usize::MAX) {
+        Err(TableError::StrayQuote(quote)) if has_header() => {
+            return Err(ListError::stray_quote(quote, text.as_bytes()));
+        }
+        // Typed lines need not be valid CSV.
+        table => table.unwrap_or_default(),
+    };
     let mut first_rows = table.rows.iter().enumerate().take(HEADER_SEARCH_ROWS);
     if let Some((header, columns)) = first_rows.find_map(|(at, row)| Some((at, row.seat_columns()?))) {
         // A line above the header may be a title, but also seats.
@@ -560,6 +567,7 @@ mod tests {
             ("Stalls\tH\t9", ListError::new(1, Some(3), "9", "no-seats")),
             ("Stalls\tH\t1\t2", ListError::new(1, Some(4), "2", "seat-columns")),
             ("Press\nSection,Row,Seat\nStalls,H,1", ListError::new(1, None, "Press", "seat-title")),
+            ("Row,Seat\nH,\"1\nH,2", ListError::new(2, None, "H,\"1", "stray-quote")),
             ("Section,Row,Seat\nStalls,H,", ListError::new(2, Some(3), "", "no-seats")),
         ] {
             assert_eq!(parse_seats(text, &venue), Err(error), "{text:?}");

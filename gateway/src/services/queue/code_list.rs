@@ -5,7 +5,7 @@ use super::entry_gate::has_valid_length;
 use crate::common::list_error::ListError;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{CODES_AT_ONCE_MAX, fold_code};
-use vestibule_seatlist::{Table, TableRow};
+use vestibule_seatlist::{Appearance, LineCounts, LineSet, SkipReason, Table, TableError, TableRow, UnreadParts};
 
 /// The number of rows searched for the header.
 const HEADER_SEARCH_ROWS: usize = 50;
@@ -40,13 +40,20 @@ const TITLE_BEGINNINGS: [&str; 15] = [
 pub(crate) struct CodeList {
     /// The distinct codes, in the order of the list.
     pub(crate) codes: Vec<String>,
-    /// How many further lines repeat a code.
-    pub(crate) duplicates: usize,
-    /// The line of the header. Neither it nor the lines above it are codes.
-    pub(crate) header_line: Option<u64>,
+    pub(crate) lines: LineCounts,
     /// The first code whose length differs from that of most others.
     pub(crate) unusual: Option<ListedCode>,
-    pub(crate) unread_sheets: Vec<String>,
+    /// The lines whose code the sheet shows in another format.
+    pub(crate) reformatted: LineSet,
+    pub(crate) struck_out: LineSet,
+    pub(crate) unread: UnreadParts,
+}
+
+impl CodeList {
+    /// A list without any digit may be a list of names.
+    pub(crate) fn lacks_digits(&self) -> bool {
+        !self.codes.iter().any(|code| code.contains(char::is_numeric))
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,6 +61,7 @@ pub(crate) struct ListedCode {
     pub(crate) line: u64,
     column: Option<usize>,
     pub(crate) text: String,
+    appearances: Vec<Appearance>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -74,7 +82,10 @@ impl From<ListError> for CodeListError {
 pub(crate) fn parse_code_list(file: &[u8]) -> Result<CodeList, CodeListError> {
     // Any row beyond these is preceded by more codes than can be imported.
     let rows_max = HEADER_SEARCH_ROWS + CODES_AT_ONCE_MAX + 1;
-    let table = Table::read(file, rows_max).map_err(CodeListError::Unreadable)?;
+    let table = Table::read_titled(file, rows_max, is_title).map_err(|error| match error {
+        TableError::StrayQuote(quote) => ListError::stray_quote(quote, file).into(),
+        TableError::Unreadable(reason) => CodeListError::Unreadable(reason),
+    })?;
     let header = find_header(&table.rows);
     let listed = match header {
         Some(at) => codes_below_header(&table.rows, at)?,
@@ -89,16 +100,34 @@ pub(crate) fn parse_code_list(file: &[u8]) -> Result<CodeList, CodeListError> {
     if let Some(code) = find_other_shape(&listed) {
         return Err(code.error("code-shape").into());
     }
-    let mut seen = BTreeSet::new();
-    let distinct = listed.iter().filter(|code| seen.insert(String::from_iter(fold_code(&code.text))));
-    let codes: Vec<String> = distinct.map(|code| code.text.clone()).collect();
-    Ok(CodeList {
-        duplicates: listed.len() - codes.len(),
-        codes,
-        header_line: header.map(|at| table.rows[at].line),
+    let mut list = CodeList {
+        codes: Vec::new(),
+        lines: table.lines,
         unusual: find_unusual_length(&listed).cloned(),
-        unread_sheets: table.unread_sheets,
-    })
+        reformatted: LineSet::default(),
+        struck_out: LineSet::default(),
+        unread: table.unread,
+    };
+    if let Some(at) = header {
+        table.rows[..at].iter().for_each(|row| list.lines.skip(SkipReason::Title, row.line));
+        list.lines.skip(SkipReason::Header, table.rows[at].line);
+    }
+    let mut seen = BTreeSet::new();
+    for code in listed {
+        for appearance in &code.appearances {
+            match appearance {
+                Appearance::Decorated | Appearance::Different => list.reformatted.push(code.line),
+                Appearance::StruckOut => list.struck_out.push(code.line),
+            }
+        }
+        if seen.insert(String::from_iter(fold_code(&code.text))) {
+            list.lines.read += 1;
+            list.codes.push(code.text);
+        } else {
+            list.lines.skip(SkipReason::Duplicate, code.line);
+        }
+    }
+    Ok(list)
 }
 
 /// The index of the header. A lone “Presale codes” above another header is the list's title.
@@ -150,7 +179,13 @@ fn only_code(row: &TableRow) -> Result<ListedCode, ListError> {
 impl ListedCode {
     fn at(row: &TableRow, column: usize) -> Self {
         let has_columns = column > 0 || row.cells.len() > 1;
-        Self { line: row.line, column: has_columns.then_some(column + 1), text: row.cell(column).to_owned() }
+        let appearances = row.appearances.iter().filter(|(at, _)| *at == column).map(|(_, it)| *it).collect();
+        Self {
+            line: row.line,
+            column: has_columns.then_some(column + 1),
+            text: row.cell(column).to_owned(),
+            appearances,
+        }
     }
 
     fn error(&self, reason: &'static str) -> ListError {
@@ -264,7 +299,10 @@ mod tests {
     fn title_rows_above_the_header_are_skipped() {
         let list = parse("Presale codes\nExported on 4 January, 10:00\n\nName,Code\nAnn Example,SPRING-71");
         assert_eq!(list.codes, ["SPRING-71"]);
-        assert_eq!(list.header_line, Some(4));
+        assert_eq!(
+            list.lines.to_string(),
+            "5 lines: 1 read, 4 skipped, 0 refused\n  title: 1, 2\n  header: 4\n  blank: 3"
+        );
     }
 
     #[test]
@@ -309,7 +347,31 @@ mod tests {
     fn duplicates_are_counted() {
         let list = parse("SPRING-71\nspring71");
         assert_eq!(list.codes, ["SPRING-71"]);
-        assert_eq!(list.duplicates, 1);
+        assert_eq!(list.lines.skipped[&SkipReason::Duplicate].first, [2]);
+    }
+
+    #[test]
+    fn stray_quotation_mark_is_refused() {
+        for last in ["Cem", "\"Cem", "Cem\""] {
+            let text = format!("Code,Name\nSPRING-70,Ann\nSPRING-71,\"Bob\nSPRING-72,{last}\nSPRING-73,Dora\n");
+            assert_refused(&text, 3, None, "SPRING-71,\"Bob", "stray-quote");
+        }
+    }
+
+    /// Tries every sequence of five lines of these kinds.
+    #[test]
+    fn counts_add_up_to_the_lines_of_the_file() {
+        let kinds = ["SPRING-7#,Ann", "SPRING-70,Ann", "", " , ", "SPRING-8#,\"Ann\nExample\""];
+        for sequence in 0..kinds.len().pow(5) {
+            let kind =
+                |at: u32| kinds[sequence / kinds.len().pow(at) % kinds.len()].replace('#', &(at + 1).to_string());
+            let text =
+                format!("Members\n\nCode,Name\nSPRING-70,Ann\n{}\n", Vec::from_iter((0..5).map(kind)).join("\n"));
+            let CodeList { codes, lines, .. } = parse(&text);
+            assert_eq!(lines.total, text.matches('\n').count() as u64, "{text}");
+            assert_eq!(lines.read + lines.skipped_count(), lines.total, "{text}");
+            assert_eq!(lines.read, codes.len() as u64, "{text}");
+        }
     }
 
     #[test]

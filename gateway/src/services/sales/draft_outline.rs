@@ -14,6 +14,7 @@ use jiff::civil::{Date, Time, Weekday};
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use vestibule_api::bodies::preview::ListLines;
 use vestibule_api::convert::time::time_text;
 use vestibule_engine::{Currency, EventDetails, Money, Sale, ShowtimeId, TicketType, Timestamp, VenueDetails, VenueId};
 
@@ -42,6 +43,9 @@ pub(crate) struct Outline {
     pub(crate) accessible: Option<AccessibleHours>,
     /// Warnings from importing the venue's file, each as location and message.
     pub(crate) notes: Vec<[String; 2]>,
+    /// What became of each line of the venue's seat list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) list_lines: Option<ListLines>,
     /// Whether an organiser has set the admission rate. Until then it is derived from the venue's size.
     pub(crate) has_pace: bool,
     /// The showtime that this draft was copied from. Its blocked seats are copied on publishing if both have the same

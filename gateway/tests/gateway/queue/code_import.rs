@@ -87,13 +87,73 @@ async fn code_from_a_workbook_admits_a_buyer() {
     sheet.write(1, 0, "Ann Example").unwrap().write(1, 1, 123_456_789_012.0).unwrap();
     workbook.add_worksheet().set_name("Notes").unwrap().write(0, 0, "Sent in January").unwrap();
     let page = sale.upload(&workbook.save_to_buffer().unwrap()).await;
-    assert!(page.contains("only the first sheet"), "{}", page.html);
+    assert!(page.contains("only one sheet"), "{}", page.html);
     sale.confirm(&page).await;
 
     let entry = format!("{}/entry", sale.path);
     world.ok(&world.organizer().await, &format!("PATCH {entry}"), json!({"admits": "invited"})).await;
     let answer = world.api(&world.guest().await, &format!("POST {entry}"), json!({"code": "123456789012"})).await;
     assert_eq!(answer.status, 204);
+}
+
+/// Four codes in number formats. A filter hides the second, and the third is struck out.
+fn filtered_workbook() -> Vec<u8> {
+    let mut workbook = rust_xlsxwriter::Workbook::new();
+    let sheet = workbook.add_worksheet();
+    let zeros = rust_xlsxwriter::Format::new().set_num_format("0000000000");
+    sheet.write_row(0, 0, ["Code", "Note"]).unwrap();
+    sheet.write_with_format(1, 0, 123_456_781, &zeros).unwrap();
+    sheet.write_with_format(2, 0, 123_456_782, &zeros).unwrap();
+    sheet.write_with_format(3, 0, 123_456_783, &zeros.set_font_strikethrough()).unwrap();
+    sheet.write_with_format(4, 0, 1_234_567_840, &rust_xlsxwriter::Format::new().set_num_format("#,##0")).unwrap();
+    sheet.set_row_hidden(2).unwrap().set_column_hidden(1).unwrap();
+    workbook.add_worksheet().set_name("Old").unwrap().set_hidden(true).write(0, 0, "FAN7K2M9XQ").unwrap();
+    workbook.save_to_buffer().unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn workbook_is_imported_as_its_sheet_shows_it() {
+    let sale = Sale::new().await;
+    let page = sale.upload(&filtered_workbook()).await;
+    for text in ["<bdi>0123456781</bdi>", "is hidden or filtered out", "hidden columns", "hidden sheets", "struck out"]
+    {
+        assert!(page.contains(text), "{text}: {}", page.html);
+    }
+    assert!(page.contains("another format") && page.contains("All lines") && !page.contains("123456782"));
+    sale.confirm(&page).await;
+    assert_eq!(sale.total().await, 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn api_previews_a_list_and_accounts_for_its_lines() {
+    let sale = Sale::new().await;
+    let token = sale.world.organizer().await;
+    let path = format!("{}/invitation-codes/preview", sale.path);
+    let preview = sale.world.post(&path).token(&token).body(filtered_workbook()).send().await.json();
+    let skipped =
+        [json!({"reason": "header", "count": 1, "first": [1]}), json!({"reason": "hidden", "count": 1, "first": [3]})];
+    let wanted = json!({
+        "codes": ["0123456781", "0123456783", "1234567840"],
+        "lines": {"total": 5, "read": 3, "skipped": skipped, "refused": {"count": 0, "first": []}},
+        "unusualLine": null, "lacksDigits": false,
+        "reformatted": {"count": 1, "first": [5]}, "struckOut": {"count": 1, "first": [4]},
+        "unreadSheets": [], "hiddenSheets": ["Old"], "hiddenColumns": ["B"],
+    });
+    assert_eq!(preview, wanted);
+    assert_eq!(sale.total().await, 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn open_quotation_mark_refuses_the_list() {
+    let sale = Sale::new().await;
+    let list = "Code,Name\nFAN7K2M901,Ann\nFAN7K2M902,\"Bob\nFAN7K2M903,Cem\n";
+    let page = sale.upload(list.as_bytes()).await;
+    assert!(page.status == 422 && page.contains("Line 3:") && page.contains("A quotation mark"), "{}", page.html);
+
+    let call = sale.world.post(&format!("{}/invitation-codes/preview", sale.path)).token(&sale.world.organizer().await);
+    let problem = call.body(list.to_owned()).send().await.expect_problem(422, "out_of_bounds");
+    assert_eq!([&problem["line"], &problem["text"]], [&json!(3), &json!("FAN7K2M902,\"Bob")]);
+    assert!(problem["detail"].as_str().unwrap().contains("line 3: A quotation mark"), "{problem}");
 }
 
 #[tokio::test(start_paused = true)]

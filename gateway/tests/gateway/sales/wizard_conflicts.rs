@@ -257,7 +257,9 @@ async fn seat_list_suggests_its_prices_until_it_is_uploaded_again() {
         });
         let call = it.world.plain("POST", "/organiser/settings/venues/new").token(&token);
         let call = call.header("content-type", "multipart/form-data; boundary=x").body(parts.concat() + "--x--\r\n");
-        assert_eq!(call.send().await.status, 303);
+        let answer = call.send().await;
+        assert_eq!(answer.status, 200);
+        assert!(String::from_utf8_lossy(&answer.body).contains("Lines of the list"));
         let venues = it.get("/venues").await["items"].take();
         assert_eq!(venues.as_array().unwrap().len(), 2);
 

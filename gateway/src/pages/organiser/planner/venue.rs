@@ -8,13 +8,14 @@ use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitt
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::local_time::{VenueTimeZone, ZONES};
-use crate::pages::shared::view_models::moment;
+use crate::pages::shared::view_models::{list_lines_view, moment};
 use crate::services::{AppState, ListedPrices, NewVenue, VenueFile, parse_venue_file};
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::future::join_all;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use vestibule_api::bodies::preview::ListLines;
 use vestibule_engine::plan::{Answers, ExtraArea, ListedSeat, PlanProblems, Question, lay_out_with_areas};
 use vestibule_engine::{
     AREA_CAPACITY_MAX, Currency, Money, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatMap, VenueDetails,
@@ -61,6 +62,7 @@ pub(super) async fn apply_form(
     if let Some(venue) = known {
         if context.outline.venue != Some(venue) {
             context.outline.notes.clear();
+            context.outline.list_lines = None;
             set_venue(context, venue, &before).await?;
             let listed = context.app.catalogue.get_listed_prices(context.caller, venue).await?;
             suggest_prices(context, listed);
@@ -71,6 +73,7 @@ pub(super) async fn apply_form(
     let venue = find_or_create(&context.app, context.caller, form, &context.venues, &mut parsed).await?;
     context.venues = context.app.catalogue.list_own_venues(context.caller).await?;
     context.outline.notes = parsed.notes.into_iter().map(|note| [note.place, note.message]).collect();
+    context.outline.list_lines = parsed.lines;
     set_venue(context, venue, &before).await?;
     set_prices(context, &parsed.prices.full_prices);
     ticket_types::import(context, &parsed.prices.ticket_types);
@@ -83,6 +86,7 @@ pub(in crate::pages::organiser) struct ParsedVenue {
     map: Arc<SeatMap>,
     /// Warnings about its file.
     pub(in crate::pages::organiser) notes: Vec<PlanNote>,
+    pub(in crate::pages::organiser) lines: Option<ListLines>,
     prices: ListedPrices,
 }
 
@@ -122,9 +126,10 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
             return Ok(None);
         }
     };
-    let FileContent { map, notes, drawing, prices, unanswered: open } = made;
+    let FileContent { map, notes, lines, drawing, prices, unanswered: open } = made;
     let Some(map) = map else {
         seen.notes = notes;
+        seen.lines = lines.as_ref().map(list_lines_view);
         seen.drawing = drawing;
         wrong.insert("file".to_owned(), PlannerFieldError::File);
         return Ok(None);
@@ -148,7 +153,7 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
         seen.encoded_file = file;
         return Ok(None);
     }
-    Ok(Some(ParsedVenue { details: new, map: Arc::new(map), notes, prices }))
+    Ok(Some(ParsedVenue { details: new, map: Arc::new(map), notes, lines, prices }))
 }
 
 /// The number of seats and places for sale in each venue. Only for the newest venues, since each must be loaded.
@@ -279,6 +284,7 @@ fn set_prices(context: &mut PlannerContext, prices: &[CategoryPrice]) {
 struct FileContent {
     map: Option<SeatMap>,
     notes: Vec<PlanNote>,
+    lines: Option<ListLines>,
     drawing: Option<Drawing>,
     prices: ListedPrices,
     /// The file's questions and the compressed file, unless all questions are answered.
@@ -286,16 +292,16 @@ struct FileContent {
 }
 
 fn inspect_upload(file: &[u8], answers: &Answers) -> Result<FileContent, Problem> {
-    let VenueFile { map, prices, ticket_types, problems, warnings, plan, questions: asked } =
+    let VenueFile { map, prices, ticket_types, problems, warnings, lines, plan, questions: asked } =
         parse_venue_file(file, false, answers)?;
     let prices = ListedPrices { full_prices: prices, ticket_types };
     if problems.is_empty() {
         let is_answered = (1..=asked.len()).all(|number| answers.contains_key(&number));
         let open = if is_answered { None } else { Some((asked, questions::encode_file(file)?)) };
-        return Ok(FileContent { map, notes: notes_of(&warnings), drawing: None, prices, unanswered: open });
+        return Ok(FileContent { map, notes: notes_of(&warnings), lines, drawing: None, prices, unanswered: open });
     }
     let drawing = plan.and_then(|plan| drawing::draw_invalid_plan(plan.get(), &problems));
-    Ok(FileContent { map: None, notes: notes_of(&problems), drawing, prices, unanswered: None })
+    Ok(FileContent { map: None, notes: notes_of(&problems), lines, drawing, prices, unanswered: None })
 }
 
 fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {
@@ -433,6 +439,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
     let city = Some(&context.outline.event.city).filter(|city| *city != venue_city(context));
     VenueStep {
         notes: if is_refused { seen.notes } else { kept.collect() },
+        lines: if is_refused { seen.lines } else { context.outline.list_lines.as_ref().map(list_lines_view) },
         drawing: seen.drawing,
         standing_capacity: seen.standing_capacity,
         questions: seen.questions,
