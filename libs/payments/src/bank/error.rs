@@ -1,5 +1,7 @@
 //! The size limit and parse errors of statements and payout reports.
 
+use vestibule_text::StrayQuote;
+
 /// The maximum number of lines in a statement or payout report.
 pub const LINES_MAX: usize = 20_000;
 
@@ -18,6 +20,47 @@ pub enum BadFile {
     /// The file has too many lines.
     #[error("the file has more than {LINES_MAX} lines: export a shorter date range")]
     TooLong,
+    /// A quotation mark in a CSV file swallows the lines after it.
+    #[error(transparent)]
+    Quote(#[from] StrayQuote),
+    /// A CAMT or MT940 file ends in this line, before its statement does.
+    #[error("the file is incomplete: it ends in line {0}, in the middle of a statement. Download it again")]
+    Truncated(usize),
+    /// A CAMT file is not well-formed XML in this line.
+    #[error("line {0} is not valid XML: download the file again")]
+    Xml(usize),
+    /// The entry or balance that starts in this line of a CAMT or MT940 file lacks a valid part.
+    #[error("the entry in line {0} has no valid {1}")]
+    Entry(usize, EntryPart),
+    /// A ZIP archive cannot be unpacked.
+    #[error("the ZIP archive is damaged or encrypted: download it again, or unpack it and upload its files")]
+    Archive,
+    /// A ZIP archive has only other files than statements.
+    #[error("the ZIP archive has no CAMT or MT940 file: unpack it, and upload each CSV file on its own")]
+    NoStatement,
+    /// The file is a provider's export of payments, whose sums are not those of a payout.
+    #[error("the file is an export of payments: upload the payout or settlement report instead")]
+    PaymentExport,
+}
+
+/// A required part of an entry in a CAMT or MT940 file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum EntryPart {
+    /// The amount.
+    #[error("amount")]
+    Amount,
+    /// The currency, which MT940 gives in the opening balance.
+    #[error("currency")]
+    Currency,
+    /// The booking date.
+    #[error("date")]
+    Date,
+    /// Whether the entry is a debit or a credit.
+    #[error("debit or credit indicator")]
+    Sign,
+    /// Whether the entry is booked.
+    #[error("status")]
+    Status,
 }
 
 /// Why a statement or payout report cannot be parsed. Unlike [`BadFile`], it names the cell and says what would resolve the error.
@@ -26,6 +69,14 @@ pub enum StatementError {
     /// The file as a whole, or the structure of a line, is unusable.
     #[error(transparent)]
     File(#[from] BadFile),
+    /// A statement in a ZIP archive is unusable.
+    #[error("in {name:?}: {error}")]
+    InArchive {
+        /// The file's name in the archive.
+        name: String,
+        /// What is wrong with the file.
+        error: BadFile,
+    },
     /// A cell is invalid or ambiguous.
     #[error(
         "line {line}, column {column}{} has {cell:?}: expected {expected}",
@@ -61,7 +112,7 @@ pub enum Expected {
     #[error("the amount's currency as a code such as EUR, or a currency column in the mapping")]
     Currency,
     /// Nothing, because the header has no such column.
-    #[error("no more cells than the header has: put a text that contains the delimiter in quotation marks")]
+    #[error("no more cells than the header has: add the missing headings, or quote a text that contains the delimiter")]
     EndOfLine,
     /// Any cell, because the line ends before this column.
     #[error("a cell, but the line ends before this column")]
@@ -75,12 +126,15 @@ pub enum Expected {
     /// A currency in a payout report.
     #[error("a currency code such as EUR")]
     PayoutCurrency,
+    /// A net amount that agrees with the other amounts of its row in a payout report.
+    #[error("the gross amount less the fee: export the report again with all its columns")]
+    PayoutNet,
 }
 
 impl From<StatementError> for BadFile {
     fn from(error: StatementError) -> Self {
         match error {
-            StatementError::File(error) => error,
+            StatementError::File(error) | StatementError::InArchive { error, .. } => error,
             StatementError::Cell { line, .. } => Self::Line(line),
         }
     }

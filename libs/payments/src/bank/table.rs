@@ -12,14 +12,25 @@ const COLUMNS_MAX: usize = 256;
 const CELLS_MAX: usize = 128 * LINES_MAX;
 /// The maximum length of a heading or cell that is shown to the user, in characters.
 pub(super) const EXCERPT_LEN_MAX: usize = 60;
+/// The labels of a row of totals, in normalised form.
+#[rustfmt::skip]
+const TOTALS: &[&str] = &[
+    "total", "totals", "subtotal", "grandtotal", "sum", "summe", "gesamt", "gesamtsumme", "zwischensumme", "totaal",
+    "totale", "balance", "saldo",
+];
 
 /// The header of a table, and the records below it that are not blank.
 pub(super) struct Table {
     /// The records above the header.
     pub(super) preamble: Vec<Record>,
+    /// The header, and its repetitions further down.
+    pub(super) headers: Vec<Record>,
     /// One heading per column. They are empty if the file has no header.
     pub(super) headings: Vec<Heading>,
     pub(super) records: Vec<Record>,
+    pub(super) delimiter: u8,
+    /// The number of lines in the file.
+    pub(super) line_count: usize,
 }
 
 /// A column heading.
@@ -48,7 +59,7 @@ impl Table {
             known.iter().any(|names| names.contains(&name.as_str()))
         };
         Self::split(text, |csv| {
-            let head = csv.records().take(PREAMBLE_LEN_MAX + 1);
+            let head = csv.records().take(PREAMBLE_LEN_MAX + 1).flatten();
             let counts = head.map(|record| record.cells().take(COLUMNS_MAX).filter(is_known).count());
             let (at, score) = counts.enumerate().min_by_key(|&(_, count)| Reverse(count))?;
             (score >= 2).then_some(Start { at, has_header: true, score })
@@ -59,7 +70,7 @@ impl Table {
     /// satisfy `is_data`, and the record above is the header if it is about as wide.
     pub(super) fn read_by_content(text: &str, is_data: impl Fn(&Record) -> bool) -> Result<Self, BadFile> {
         Self::split(text, |csv| {
-            let head: Vec<_> = csv.records().take(PREAMBLE_LEN_MAX + 2).collect();
+            let head: Vec<_> = csv.records().take(PREAMBLE_LEN_MAX + 2).flatten().collect();
             let mut best = None::<Start>;
             for (at, record) in head.iter().enumerate() {
                 let width = record.width();
@@ -82,16 +93,35 @@ impl Table {
         check_size(text)?;
         let csv = Csv::with_best_delimiter(text, |csv| find_start(csv).map(|start| start.score));
         let Start { at, has_header, .. } = find_start(csv).ok_or(BadFile::Format)?;
-        let mut rest = csv.records().peekable();
-        let preamble = rest.by_ref().take(at).collect();
-        let first = rest.peek().ok_or(BadFile::Format)?.cells().take(COLUMNS_MAX);
-        let headings = first.map(|cell| Heading::new(if has_header { cell } else { "" })).collect();
-        let rows = rest.skip(usize::from(has_header)).filter(|it| it.cells().any(|cell| !cell.is_empty()));
-        let records: Vec<_> = rows.take(LINES_MAX + 1).collect();
-        if records.len() > LINES_MAX {
-            return Err(BadFile::TooLong);
+        let mut rest = csv.records();
+        let preamble = rest.by_ref().take(at).collect::<Result<_, _>>()?;
+        let first = rest.next().ok_or(BadFile::Format)??;
+        let labels = first.cells().take(COLUMNS_MAX).map(|cell| if has_header { cell } else { "" });
+        let mut table = Self {
+            preamble,
+            headers: Vec::new(),
+            headings: labels.map(Heading::new).collect(),
+            records: Vec::new(),
+            delimiter: csv.delimiter(),
+            line_count: text.lines().count(),
+        };
+        if has_header {
+            table.headers.push(first);
+        } else {
+            table.records.push(first);
         }
-        Ok(Self { preamble, headings, records })
+        for record in rest {
+            let record = record?;
+            if table.headers.first().is_some_and(|header| header.cells().eq(record.cells())) {
+                table.headers.push(record);
+            } else if !is_blank(&record) {
+                table.records.push(record);
+            }
+            if table.records.len() > LINES_MAX || table.headers.len() > LINES_MAX {
+                return Err(BadFile::TooLong);
+            }
+        }
+        Ok(table)
     }
 
     /// The error for a cell that does not have the `expected` form.
@@ -139,6 +169,24 @@ impl Heading {
     pub(super) fn mentions(&self, parts: &[&str]) -> bool {
         parts.iter().any(|part| self.name.contains(part))
     }
+}
+
+pub(super) fn is_blank(record: &Record) -> bool {
+    record.cells().all(str::is_empty)
+}
+
+/// Whether a record starts with a label such as `Total`.
+pub(super) fn is_labelled_total(record: &Record) -> bool {
+    record.cells().find(|cell| !cell.is_empty()).is_some_and(|cell| TOTALS.contains(&&*Heading::new(cell).name))
+}
+
+/// Names the quotation mark that has swallowed the table, if that is why none was found in `text`.
+pub(super) fn explain_missing_table(text: &str, error: BadFile) -> BadFile {
+    if error != BadFile::Format || text.contains('\0') || check_size(text).is_err() {
+        return error;
+    }
+    let csv = Csv::with_best_delimiter(text, |csv| text.matches(char::from(csv.delimiter())).count());
+    csv.records().take(PREAMBLE_LEN_MAX + 2).find_map(Result::err).map_or(error, BadFile::Quote)
 }
 
 /// The text of a file, with `\n` for each line end.

@@ -5,12 +5,24 @@ mod report;
 #[cfg(test)]
 mod tests;
 
+use super::line_report::LineReport;
 use super::statement::{BadFile, StatementError};
 use jiff::civil::Date;
 use vestibule_engine::{LedgerLine, Money};
 
 /// The start of the `charge` of a payment that PayPal pays out itself, so that the provider's reports lack it.
 pub(crate) const PAYPAL_CHARGE_PREFIX: &str = "paypal:";
+
+/// A payout report as it was read.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ParsedPayout {
+    /// The transactions, in file order.
+    pub rows: Vec<Row>,
+    /// What became of each line of the file.
+    pub report: LineReport,
+    /// Whether a Stripe report has neither fees nor net amounts, so that the fees of its payments are unknown.
+    pub lacks_fees: bool,
+}
 
 /// A row of a payout report.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,13 +68,13 @@ pub struct Comparison {
 }
 
 /// Parses a Stripe or Mollie payout report in CSV format. An export of payments is refused.
-pub fn parse(file: &[u8]) -> Result<Vec<Row>, StatementError> {
+pub fn parse(file: &[u8]) -> Result<ParsedPayout, StatementError> {
     report::parse(file)
 }
 
-/// Like [`parse`], but an error names only the line.
+/// Like [`parse`], but returns only the rows, and an error names only the line.
 pub fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
-    Ok(parse(file)?)
+    Ok(parse(file)?.rows)
 }
 
 /// Matches rows to ledger lines, using each line at most once.

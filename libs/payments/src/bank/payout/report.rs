@@ -1,6 +1,7 @@
 //! Parses a payout report: a Stripe itemised report, a Stripe single-payout export, or a Mollie settlement.
 
-use super::Row;
+use super::{ParsedPayout, Row};
+use crate::bank::line_report::{LineKind, LineReport, SkippedLine};
 use crate::bank::statement::{BadFile, Expected, StatementError, dates::parse_date, numbers::Notation};
 use crate::bank::table::{self, Table, normalise, one_line};
 use std::collections::BTreeSet;
@@ -18,6 +19,7 @@ const DESCRIPTION: &[&str] = &["description", "omschrijving", "beschreibung"];
 const GROSS: &[&str] = &["gross", "amount", "bedrag", "betrag"];
 const CURRENCY: &[&str] = &["currency", "valuta", "währung"];
 const FEE: &[&str] = &["fee", "fees"];
+const NET: &[&str] = &["net", "netamount"];
 const SETTLED: &[&str] = &["convertedamount", "settlementamount", "uitbetalingsbedrag"];
 const SETTLED_CURRENCY: &[&str] = &["convertedcurrency", "settlementcurrency", "uitbetalingsvaluta"];
 
@@ -58,19 +60,33 @@ struct Columns {
     /// The gross amount in the payout currency.
     settled: Option<MoneyColumns>,
     fee: Option<usize>,
+    /// The gross amount less the fee, in the payout currency.
+    net: Option<usize>,
     is_mollie: bool,
 }
 
-pub(super) fn parse(file: &[u8]) -> Result<Vec<Row>, StatementError> {
-    let known = [DATE, ID, KIND, METHOD, DESCRIPTION, GROSS, CURRENCY, FEE, SETTLED];
-    let table = Table::read(&table::decode(file)?, &known)?;
+pub(super) fn parse(file: &[u8]) -> Result<ParsedPayout, StatementError> {
+    let known = [DATE, ID, KIND, METHOD, DESCRIPTION, GROSS, CURRENCY, FEE, NET, SETTLED];
+    let text = table::decode(file)?;
+    let table = Table::read(&text, &known).map_err(|error| table::explain_missing_table(&text, error))?;
     let columns = Columns::detect(&table)?;
     if is_payment_export(&table, &columns) {
-        return Err(BadFile::Format.into());
+        return Err(BadFile::PaymentExport.into());
     }
-    let amounts = [Some(columns.gross.amount), columns.fee, table.column(SETTLED)];
+    let amounts = [Some(columns.gross.amount), columns.fee, columns.net, table.column(SETTLED)];
     let notation = Notation::infer(table.records.iter().flat_map(|record| amounts.map(|at| record.cell(at))));
-    table.records.iter().map(|record| columns.parse_row(&table, record, notation)).collect()
+    let mut report = LineReport::around_rows(&table, |record| columns.parse_row(&table, record, notation).is_ok());
+    let mut rows = Vec::new();
+    for record in &table.records {
+        if table::is_labelled_total(record) && extract_ids(record).is_empty() {
+            report.skip(SkippedLine::of_record(record, LineKind::Summary));
+        } else {
+            rows.push(columns.parse_row(&table, record, notation)?);
+        }
+    }
+    report.count(LineKind::Transaction, rows.len());
+    let lacks_fees = !columns.is_mollie && columns.fee.or(columns.net).is_none();
+    Ok(ParsedPayout { rows, report, lacks_fees })
 }
 
 /// Whether the file lists payment attempts. Such an export includes declined payments and has no rows for refunds, so
@@ -109,6 +125,7 @@ impl Columns {
             paid: MoneyColumns::find(table, &["customerfacingamount"], &["customerfacingcurrency"]),
             settled: MoneyColumns::find(table, SETTLED, SETTLED_CURRENCY),
             fee,
+            net: table.column(NET),
             is_mollie,
         })
     }
@@ -132,15 +149,14 @@ impl Columns {
         if settled.amount != 0 {
             gross.amount = gross.amount.abs() * settled.amount.signum();
         }
-        let mut fee = match self.fee {
-            Some(column) => notation.parse(record.cell(column), settled.currency).ok_or_else(|| bad_amount(column))?,
-            None => Money::zero(settled.currency),
-        };
+        let mut fee = self.fee(table, record, notation, settled)?;
 
         let id = self.ids.iter().map(|&at| record.cell(at)).find(|id| !id.is_empty());
         let kind = normalise(record.cell(self.kind));
         let is_among = |words: &[&str]| !self.is_mollie && words.iter().any(|word| kind.contains(word));
-        let is_fee = is_among(FEE_KINDS) || (self.is_mollie && id.is_none());
+        // Mollie's fees have no id. A payment that has lost its id is not a fee.
+        let is_payment = !kind.is_empty() && settled.amount > 0;
+        let is_fee = is_among(FEE_KINDS) || (self.is_mollie && id.is_none() && !is_payment);
         if is_fee {
             fee.amount = fee.amount.checked_sub(settled.amount).ok_or_else(|| bad_amount(settled_columns.amount))?;
             gross = Money::zero(fee.currency);
@@ -150,6 +166,25 @@ impl Columns {
         let label = one_line(&format!("{} {detail}", record.cell(self.kind)), LABEL_LEN_MAX);
         let day = parse_date(record.cell(self.date));
         Ok(Row { line: record.line, day, label, names: extract_ids(record), gross, fee, is_of_account })
+    }
+
+    /// The fee of a row with this `settled` amount. If the row has a net amount, the three must agree.
+    fn fee(&self, table: &Table, record: &Record, notation: Notation, settled: Money) -> Result<Money, StatementError> {
+        let filled = |column: Option<usize>| column.filter(|&at| !record.cell(at).is_empty());
+        let parse = |at: usize| {
+            let amount = notation.parse(record.cell(at), settled.currency);
+            amount.ok_or_else(|| table.cell_error(record, at, Expected::PayoutAmount))
+        };
+        let stated = filled(self.fee).map(parse).transpose()?;
+        let Some(net) = filled(self.net) else {
+            return match (stated, self.fee, self.net) {
+                (None, None, Some(net)) => Err(table.cell_error(record, net, Expected::PayoutAmount)),
+                _ => Ok(stated.unwrap_or(Money::zero(settled.currency))),
+            };
+        };
+        let difference = settled.amount.checked_sub(parse(net)?.amount).map(|amount| Money { amount, ..settled });
+        let fee = difference.filter(|&fee| stated.is_none_or(|stated| stated == fee));
+        fee.ok_or_else(|| table.cell_error(record, net, Expected::PayoutNet))
     }
 }
 

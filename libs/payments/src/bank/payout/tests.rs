@@ -1,5 +1,6 @@
 use super::Verdict::{Differs, OfAccount, Same, Unknown};
 use super::*;
+use crate::bank::line_report::LineKind;
 use vestibule_engine::TransactionKind::{self, Dispute, Payment, Refund};
 use vestibule_engine::{Currency, GroupId, OrderId, PaymentId, ShowtimeId, Timestamp};
 
@@ -128,7 +129,7 @@ fn export_of_payments_is_refused() {
         "id,Amount,Currency,Captured,Fee\nch_1,45.00,eur,false,0.00",
         "Date,Payment method,Currency,Amount,Status,ID\n2027-01-02,ideal,EUR,50.00,expired,tr_1",
     ] {
-        assert_eq!(read(file.as_bytes()), Err(BadFile::Format), "{file}");
+        assert_eq!(read(file.as_bytes()), Err(BadFile::PaymentExport), "{file}");
     }
 }
 
@@ -139,4 +140,52 @@ fn paypal_payment_is_not_missing_from_a_settlement() {
     ledger[1].charge = format!("{PAYPAL_CHARGE_PREFIX}tr_2");
     let rows = read(b"Payment method,Currency,Amount,ID\nideal,EUR,1.00,tr_1\nideal,EUR,1.00,tr_4").unwrap();
     assert_eq!(compare(&rows, &ledger).missing, [2]);
+}
+
+#[test]
+fn fee_follows_from_the_net_amount() {
+    for file in [
+        "type,id,currency,gross,net\ncharge,ch_1,eur,50.00,49.00",
+        "type,id,currency,gross,fee,net\ncharge,ch_1,eur,50.00,,49.00",
+    ] {
+        let parsed = parse(file.as_bytes()).unwrap();
+        assert_eq!((amounts(&parsed.rows), parsed.lacks_fees), (vec!["5000 EUR, 100 EUR".to_owned()], false));
+    }
+    assert!(parse(b"type,id,currency,gross\ncharge,ch_1,eur,50.00").unwrap().lacks_fees);
+}
+
+#[test]
+fn net_amount_that_contradicts_the_fee_is_refused() {
+    let error = parse(REPORT.replace("49.00", "48.00").as_bytes()).unwrap_err().to_string();
+    assert!(error.starts_with("line 2, column 6 (net) has \"48.00\": expected the gross amount less"), "{error}");
+}
+
+#[test]
+fn totals_and_payments_without_an_id_are_not_fees() {
+    let file = "Settlement 7\n\nDate,Payment method,Currency,Amount,ID\n2027-01-02,ideal,EUR,50.00,tr_1\n\
+                2027-01-02,ideal,EUR,40.00,\nTotal,,EUR,90.00,\n";
+    let ParsedPayout { rows, report, .. } = parse(file.as_bytes()).unwrap();
+    assert_eq!(amounts(&rows), ["5000 EUR, 0 EUR", "4000 EUR, 0 EUR"]);
+    let counts = [(LineKind::Transaction, 2), (LineKind::Summary, 1), (LineKind::Header, 2), (LineKind::Blank, 1)];
+    assert_eq!((report.total, report.counts), (6, counts.into()));
+}
+
+#[test]
+fn open_quotation_mark_is_refused_with_its_line() {
+    let error = read(REPORT.replace(",re_1,pi_0\ntxn_4", ",re_1,\"pi_0\ntxn_4").as_bytes()).unwrap_err();
+    assert!(matches!(error, BadFile::Quote(quote) if quote.line == 4), "{error}");
+}
+
+#[test]
+fn counts_of_a_garbled_report_add_up_to_its_lines() {
+    for at in 0..REPORT.len() {
+        for byte in *b"\n\", " {
+            let mut garbled = REPORT.as_bytes().to_vec();
+            garbled[at] = byte;
+            let text = String::from_utf8(garbled).unwrap();
+            let Ok(ParsedPayout { rows, report, .. }) = parse(text.as_bytes()) else { continue };
+            assert_eq!([report.total, report.counts.values().sum()], [text.lines().count(); 2], "{text}");
+            assert_eq!(report.count_of(LineKind::Transaction), rows.len(), "{text}");
+        }
+    }
 }

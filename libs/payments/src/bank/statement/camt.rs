@@ -3,12 +3,15 @@
 //! Elements are found by their local names, so that every version is read.
 
 use super::entries::{Entries, Line, with_references};
-use super::{BadFile, dates};
-use crate::amounts::from_decimal;
+use super::{BadFile, EntryPart, dates};
+use crate::amounts::{decimal, from_decimal};
+use crate::bank::line_report::{LineKind, SkippedLine};
 use roxmltree::{Document, Node};
 use vestibule_engine::{Currency, Money};
 
 const MESSAGES: [&str; 3] = ["BkToCstmrStmt", "BkToCstmrAcctRpt", "BkToCstmrDbtCdtNtfctn"];
+/// The start of the messages' namespaces, which a file names even if it ends before its message.
+const NAMESPACE: &str = "urn:iso:std:iso:20022:tech:xsd:camt.05";
 /// The share of a batch, in percent, that a bank may deduct as charges without listing them.
 const UNLISTED_CHARGES_PERCENT_MAX: i64 = 2;
 const DEPTH_MAX: usize = 40;
@@ -16,23 +19,36 @@ const DEPTH_MAX: usize = 40;
 const ATTRIBUTES_MAX: usize = 32;
 
 pub(super) fn is_camt(text: &str) -> bool {
-    text.trim_start().starts_with('<') && MESSAGES.iter().any(|name| text.contains(name))
+    text.trim_start().starts_with('<') && MESSAGES.iter().chain([&NAMESPACE]).any(|name| text.contains(name))
 }
 
 pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
     let xml = text.trim_start();
     let lines_before = text[..text.len() - xml.len()].matches('\n').count();
-    check_xml_limits(xml).ok_or(BadFile::Format)?;
-    let document = Document::parse(xml).map_err(|_| BadFile::Format)?;
+    if !is_camt(xml) {
+        return Err(BadFile::Format);
+    }
+    let truncated = || BadFile::Truncated(text.trim_end().lines().count());
+    if !is_within_xml_limits(xml).ok_or_else(truncated)? {
+        return Err(BadFile::Format);
+    }
+    let document = Document::parse(xml).map_err(|error| match error {
+        roxmltree::Error::UnclosedRootNode | roxmltree::Error::UnexpectedEndOfStream => truncated(),
+        _ => BadFile::Xml(lines_before + error.pos().row as usize),
+    })?;
     let is_message = |node: &Node<'_, '_>| MESSAGES.contains(&node.tag_name().name());
     let messages: Vec<_> = document.descendants().filter(is_message).collect();
     if messages.is_empty() {
         return Err(BadFile::Format);
     }
     let mut entries = Entries::default();
-    for entry in messages.iter().flat_map(Node::children).flat_map(|account| find_all(account, "Ntry")) {
-        let bad = || BadFile::Line(lines_before + document.text_pos_at(entry.range().start).row as usize);
-        add_entry(&mut entries, entry, bad)?;
+    let mut line = lines_before + 1;
+    let mut counted_len = 0;
+    for entry in document.descendants().filter(|node| node.tag_name().name() == "Ntry") {
+        let start = entry.range().start;
+        line += xml.get(counted_len..start).unwrap_or_default().matches('\n').count();
+        counted_len = start;
+        add_entry(&mut entries, entry, line)?;
     }
     for account in messages.iter().flat_map(Node::children) {
         let balance = |codes: &[&str]| {
@@ -56,17 +72,29 @@ fn signed_amount(node: Node<'_, '_>) -> Option<i128> {
     Some(if first_text(node, &["CdtDbtInd"])? == "CRDT" { amount } else { -amount.abs() })
 }
 
-fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFile) -> Result<(), BadFile> {
-    let status = status_of(entry).ok_or_else(&bad)?;
-    let is_debit = first_text(entry, &["CdtDbtInd"]).ok_or_else(&bad)? != "CRDT";
+/// Adds the entry that starts in the line `number`.
+fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, number: usize) -> Result<(), BadFile> {
+    let status = status_of(entry).ok_or(BadFile::Entry(number, EntryPart::Status))?;
+    let is_debit = match first_text(entry, &["CdtDbtInd"]).as_deref() {
+        Some("CRDT") => false,
+        Some("DBIT") => true,
+        _ => return Err(BadFile::Entry(number, EntryPart::Sign)),
+    };
     let is_reversal = matches!(first_text(entry, &["RvslInd"]).as_deref(), Some("true" | "1"));
     let day = first_text(entry, &["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"]);
     // A date may have a time zone suffix.
     let day = day.and_then(|day| dates::parse_date(day.get(..10)?));
-    let (day, total) = match (status == "BOOK", day, money(entry, "Amt")) {
-        (true, Some(day), Some(total)) => (day, total),
-        (true, ..) if !is_debit && !is_reversal => return Err(bad()),
-        _ => return entries.skip(),
+    let is_credit = !is_debit && !is_reversal;
+    let mut skip = |kind| entries.skip(SkippedLine::new(number, kind, &all_text(entry)));
+    let (day, total) = match (&*status, day, money(entry, "Amt")) {
+        ("BOOK", Some(day), Some(total)) => (day, total),
+        ("BOOK", _, None) if is_credit => return Err(BadFile::Entry(number, invalid_part_of_amount(entry))),
+        ("BOOK", None, _) if is_credit => return Err(BadFile::Entry(number, EntryPart::Date)),
+        ("BOOK", _, None) => return skip(LineKind::NoAmount),
+        ("BOOK", None, _) => return skip(LineKind::NoDate),
+        ("PDNG" | "FUTR", ..) => return skip(LineKind::Pending),
+        ("INFO", ..) => return skip(LineKind::NotBooked),
+        _ => return skip(LineKind::UnclearStatus),
     };
     let line = |amount: Money, details: &[Node<'_, '_>], text: String| {
         let amount = if is_debit { Money { amount: -amount.amount.abs(), ..amount } } else { amount };
@@ -76,7 +104,7 @@ fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFi
             [detail] if !is_debit => first_text(*detail, &["RltdPties/DbtrAcct/Id/IBAN"]).unwrap_or_default(),
             _ => String::new(),
         };
-        Line { iban, is_reversal: is_reversal || is_return, ..Line::new(day, amount, names.join(", "), text) }
+        Line { iban, is_reversal: is_reversal || is_return, ..Line::new(number, day, amount, names.join(", "), text) }
     };
     let details = find_all(entry, "NtryDtls/TxDtls");
     let text: Vec<_> = details.iter().map(|&it| remittance(it)).chain(texts(entry, "AddtlNtryInf")).collect();
@@ -97,10 +125,26 @@ fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFi
     };
     let mut parts = details.iter().zip(amounts).map(|(&it, amount)| line(amount, &[it], remittance(it)));
     if sum == total.amount && details.len() > 1 {
-        parts.try_for_each(|part| entries.add(part))
-    } else {
-        entries.add_parts(&whole, parts)
+        return parts.try_for_each(|part| entries.add(part));
     }
+    entries.add_parts(&whole, parts)?;
+    if sum < total.amount {
+        let rest = decimal(Money { amount: total.amount - sum, ..total });
+        let sign = if is_debit { "-" } else { "" };
+        let text = format!("{day} {sign}{rest} {} {}", total.currency, texts(entry, "AddtlNtryInf").join(" "));
+        entries.skip(SkippedLine::new(number, LineKind::BatchRest, &text))?;
+    }
+    Ok(())
+}
+
+/// Why an entry's amount cannot be read.
+fn invalid_part_of_amount(entry: Node<'_, '_>) -> EntryPart {
+    let lacks_currency = |amount: &Node<'_, '_>| amount.attribute("Ccy").and_then(Currency::new).is_none();
+    if find_all(entry, "Amt").first().is_some_and(lacks_currency) { EntryPart::Currency } else { EntryPart::Amount }
+}
+
+fn all_text(node: Node<'_, '_>) -> String {
+    node.descendants().filter(Node::is_text).filter_map(|it| it.text()).collect::<Vec<_>>().join(" ")
 }
 
 /// The amount of one transfer in a batch. It is negative for a debit within a credit entry.
@@ -165,9 +209,9 @@ fn find_all<'a, 'input>(node: Node<'a, 'input>, path: &str) -> Vec<Node<'a, 'inp
     })
 }
 
-/// Returns `None` if the XML has a DTD, deep nesting or too many attributes. Real statements have none of these, and
-/// they make parsing expensive.
-fn check_xml_limits(mut rest: &str) -> Option<()> {
+/// Whether the XML is free of a DTD, deep nesting and too many attributes. Real statements have none of these, and they
+/// make parsing expensive. `None` if the XML ends within a tag.
+fn is_within_xml_limits(mut rest: &str) -> Option<bool> {
     // The cumulative attribute count of each open element.
     let mut open: Vec<usize> = Vec::new();
     while let Some((_, tag)) = rest.split_once('<') {
@@ -189,12 +233,12 @@ fn check_xml_limits(mut rest: &str) -> Option<()> {
             attributes += 1;
         };
         if tag.starts_with('!') || attributes > ATTRIBUTES_MAX || open.len() > DEPTH_MAX {
-            return None;
+            return Some(false);
         } else if tag.starts_with('/') {
-            open.pop()?;
+            open.pop();
         } else if !is_empty {
             open.push(attributes);
         }
     }
-    Some(())
+    Some(true)
 }

@@ -40,7 +40,9 @@ pub(super) fn read_table(text: &str) -> Result<Table, BadFile> {
     match Table::read(text, &known) {
         // Cells such as "Credit" and "Deposit" can make a row look like a header.
         Ok(table) if !table.headings.iter().any(|heading| is_date(&heading.label)) => Ok(table),
-        Ok(_) | Err(BadFile::Format) => Table::read_by_content(text, is_data),
+        Ok(_) | Err(BadFile::Format) => {
+            Table::read_by_content(text, is_data).map_err(|error| table::explain_missing_table(text, error))
+        }
         Err(error) => Err(error),
     }
 }
@@ -122,6 +124,15 @@ impl Columns {
             checksum_payer,
             checksum_texts,
         })
+    }
+
+    /// Whether cells after the last heading continue the text. That is certain only if the texts come last, so that a
+    /// delimiter in one of them cannot have shifted another cell.
+    pub(super) fn is_text_open_ended(&self, table: &Table) -> bool {
+        let values = [Some(self.date), Some(self.amount), self.debit, self.sign, self.kind, self.currency];
+        let last_value = values.into_iter().flatten().chain(self.statuses.iter().copied()).max();
+        self.texts.iter().any(|at| at + 1 == table.headings.len())
+            && self.texts.iter().chain(&self.payer).all(|&at| Some(at) > last_value)
     }
 }
 

@@ -3,10 +3,12 @@
 use super::columns::{Columns, read_table};
 use super::dates::{month_first_reading, parse_date_as, parse_day_near};
 use super::entries::{Entries, Line};
-use super::headings::{BALANCE_PARTS, BALANCES, CURRENCY, NOT_BOOKED};
-use super::numbers::{Notation, currency_in};
+use super::headings::{BALANCE_PARTS, BALANCES, CURRENCY};
+use super::numbers::{Notation, currency_in, is_amount};
 use super::signs::{is_certain_reversal, is_debit, mentions_reversal};
+use super::statuses::{StatusColumn, reason_to_skip};
 use super::{DateFormat, Expected, Mapping, StatementError};
+use crate::bank::line_report::{LineKind, LineReport, SkippedLine};
 use crate::bank::reference::{self, orders_in};
 use crate::bank::table::{self, Table, normalise};
 use jiff::civil::Date;
@@ -19,6 +21,8 @@ struct Reader<'a> {
     mapping: &'a Mapping,
     columns: Columns,
     notation: Notation,
+    /// The line of the last row that has a date.
+    last_dated_line: Option<usize>,
     /// Whether the month may come first in every date, and the mapping does not say.
     is_date_ambiguous: bool,
     /// The currency named above the header, or that of the balances.
@@ -42,6 +46,7 @@ pub(super) fn read(text: &str, mapping: &Mapping, default_currency: Currency) ->
         table: &table,
         mapping,
         notation: notation(&table, &columns, &dated, mapping),
+        last_dated_line: dated.last().map(|record| record.line),
         is_date_ambiguous: mapping.date_format.is_none()
             && dated.iter().all(|record| month_first_reading(record.cell(columns.date)).is_some()),
         file_currency: table.preamble.iter().find_map(labelled_currency).or_else(|| balance_currency(&table, &dated)),
@@ -53,24 +58,15 @@ pub(super) fn read(text: &str, mapping: &Mapping, default_currency: Currency) ->
         reader.check_all_credits(&dated)?;
     }
 
-    let mut entries = Entries::default();
+    let is_row = |record: &Record| {
+        day(record, reader.columns.date, mapping).is_some() && reader.amount_cells(record).into_iter().any(is_amount)
+    };
+    let mut entries = Entries::of_table(LineReport::around_rows(&table, is_row));
     for record in &table.records {
         let text = reader.text(record);
-        let date = record.cell(reader.columns.date);
-        let has_order = !orders_in(&text).is_empty();
-        if !has_order && record.cells().any(|cell| BALANCES.contains(&normalise(cell).as_str())) {
-            continue;
-        }
-        // A row with an unknown date format must not be mistaken for a summary row.
-        let is_summary = !has_order
-            && match dated.last() {
-                Some(last) => record.line > last.line && !date.starts_with(|it: char| it.is_ascii_digit()),
-                None => !date.contains(|it: char| it.is_ascii_digit()),
-            };
-        if reader.is_not_booked(record) || (date.is_empty() && !is_summary) {
-            entries.skip()?;
-        } else if !is_summary {
-            entries.add(reader.line(record, text)?)?;
+        match reader.reason_to_skip(record, &text) {
+            Some(kind) => entries.skip(SkippedLine::of_record(record, kind))?,
+            None => entries.add(reader.line(record, text)?)?,
         }
     }
     Ok(entries)
@@ -118,10 +114,6 @@ fn labelled_currency(record: &Record) -> Option<Currency> {
     table::currency(code).filter(|_| CURRENCY.contains(&normalise(record.cell(0)).as_str()))
 }
 
-fn join(record: &Record, columns: &[usize]) -> String {
-    columns.iter().map(|&at| record.cell(at)).collect::<Vec<_>>().join(" ")
-}
-
 impl Reader<'_> {
     /// Refuses a file without signs if a row is labelled as a reversal, or the balance falls by a row's amount.
     fn check_all_credits(&self, rows: &[&Record]) -> Result<(), StatementError> {
@@ -143,14 +135,76 @@ impl Reader<'_> {
         }
     }
 
-    fn is_not_booked(&self, record: &Record) -> bool {
-        let mut cells = self.columns.statuses.iter().chain([&self.columns.date]).map(|&at| normalise(record.cell(at)));
-        cells.any(|cell| NOT_BOOKED.iter().any(|word| cell.contains(word)))
+    fn amount_cells<'a>(&self, record: &'a Record) -> [&'a str; 2] {
+        [record.cell(self.columns.amount), record.cell(self.columns.debit)]
+    }
+
+    /// Why a row with this text is not a booked payment. `None` if it must be one.
+    fn reason_to_skip(&self, record: &Record, text: &str) -> Option<LineKind> {
+        let has_order = !orders_in(text).is_empty();
+        if !has_order && record.cells().any(|cell| BALANCES.contains(&normalise(cell).as_str())) {
+            return Some(LineKind::Summary);
+        }
+        let date = record.cell(self.columns.date);
+        if let Some(kind) = self.unbooked_status(record) {
+            return Some(kind);
+        }
+        // A row with an unknown date format must not be mistaken for a footer.
+        let is_footer = !has_order
+            && day(record, self.columns.date, self.mapping).is_none()
+            && match self.last_dated_line {
+                Some(last) => record.line > last && !date.starts_with(|it: char| it.is_ascii_digit()),
+                None => !date.contains(|it: char| it.is_ascii_digit()),
+            };
+        let is_total = !has_order && table::is_labelled_total(record);
+        if is_total && (is_footer || !date.contains(|it: char| it.is_ascii_digit())) {
+            Some(LineKind::Summary)
+        } else if !is_footer && !date.is_empty() {
+            None
+        } else if self.amount_cells(record).iter().any(|cell| cell.contains(|it: char| it.is_ascii_digit())) {
+            Some(LineKind::NoDate)
+        } else {
+            Some(LineKind::TextOnly)
+        }
+    }
+
+    fn unbooked_status(&self, record: &Record) -> Option<LineKind> {
+        let column = |at: usize| {
+            if self.columns.texts.contains(&at) || self.columns.payer == Some(at) {
+                StatusColumn::Text
+            } else if self.table.headings[at].name == "info" {
+                StatusColumn::Remark
+            } else {
+                StatusColumn::Status
+            }
+        };
+        let statuses = self.columns.statuses.iter().map(|&at| (at, column(at)));
+        let all = statuses.chain([(self.columns.date, StatusColumn::Date)]);
+        all.filter_map(|(at, column)| reason_to_skip(record.cell(at), column)).min()
+    }
+
+    /// The cells after the last heading, if they continue the row's text.
+    fn further_text(&self, record: &Record) -> Option<String> {
+        let cells: Vec<_> = record.cells().skip(self.table.headings.len()).filter(|cell| !cell.is_empty()).collect();
+        if cells.is_empty() || !self.columns.is_text_open_ended(self.table) {
+            return None;
+        }
+        // A comma in an amount that is not quoted also gives a further cell.
+        let mut amounts = self.columns.debit.into_iter().chain([self.columns.amount]);
+        let may_be_split = self.table.delimiter == b','
+            && amounts.any(|at| record.cell(at + 1).starts_with(|it: char| it.is_ascii_digit()));
+        (!may_be_split).then(|| cells.join(" "))
+    }
+
+    /// The texts of these columns, and any further text.
+    fn join(&self, record: &Record, columns: &[usize]) -> String {
+        let further = self.further_text(record);
+        columns.iter().map(|&at| record.cell(at)).chain(further.as_deref()).collect::<Vec<_>>().join(" ")
     }
 
     /// The text columns, followed by the references that are only in other cells.
     fn text(&self, record: &Record) -> String {
-        let text = join(record, &self.columns.texts);
+        let text = self.join(record, &self.columns.texts);
         let known = orders_in(&text);
         let all = orders_in(&record.cells().collect::<String>());
         let more = all.into_iter().filter(|order| known.binary_search(order).is_err()).map(reference::of);
@@ -159,7 +213,9 @@ impl Reader<'_> {
 
     fn line(&self, record: &Record, text: String) -> Result<Line, StatementError> {
         let columns = &self.columns;
-        self.table.require_unshifted(record)?;
+        if self.further_text(record).is_none() {
+            self.table.require_unshifted(record)?;
+        }
         if record.cells().nth(columns.amount).is_none() {
             return Err(self.table.cell_error(record, columns.amount, Expected::Cell));
         }
@@ -169,7 +225,7 @@ impl Reader<'_> {
         let amount = self.amount(record, currency.unwrap_or(self.default_currency))?;
         let identity = match &columns.checksum_texts[..] {
             [] => (String::new(), record.cells().collect()),
-            texts => (record.cell(columns.checksum_payer).to_owned(), join(record, texts)),
+            texts => (record.cell(columns.checksum_payer).to_owned(), self.join(record, texts)),
         };
         Ok(Line {
             swapped_day: month_first_reading(record.cell(columns.date))
@@ -178,7 +234,7 @@ impl Reader<'_> {
             iban: record.cell(columns.iban).to_owned(),
             is_reversal: amount.amount < 0 && record.cells().any(mentions_reversal),
             identity: Some(identity),
-            ..Line::new(day, amount, record.cell(columns.payer).to_owned(), text)
+            ..Line::new(record.line, day, amount, record.cell(columns.payer).to_owned(), text)
         })
     }
 

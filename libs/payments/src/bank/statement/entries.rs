@@ -4,6 +4,7 @@
 
 use super::signs::mentions_batch;
 use super::{BadFile, Entry, EntryKind, LINES_MAX, ParsedStatement};
+use crate::bank::line_report::{LineKind, LineReport, SkippedLine};
 use crate::bank::payee;
 use crate::bank::reference::orders_in;
 use crate::bank::table::{normalise, one_line};
@@ -18,6 +19,8 @@ const TEXT_LEN_MAX: usize = 300;
 
 /// A booked line as a format's parser reads it. See [`Entry`] for the fields.
 pub(super) struct Line {
+    /// The line number.
+    pub(super) number: usize,
     pub(super) day: Date,
     pub(super) swapped_day: Option<Date>,
     pub(super) amount: Money,
@@ -35,6 +38,8 @@ pub(super) struct Line {
 #[derive(Default)]
 pub(super) struct Entries {
     statement: ParsedStatement,
+    /// The number of entries so far, whether added or skipped.
+    count: usize,
     /// How many lines so far had the same checksum input.
     occurrences: BTreeMap<String, usize>,
     /// The index and checksum input of each entry that has a former checksum. These entries are counted last, so that
@@ -43,8 +48,9 @@ pub(super) struct Entries {
 }
 
 impl Line {
-    pub(super) fn new(day: Date, amount: Money, payer: String, text: String) -> Self {
+    pub(super) fn new(number: usize, day: Date, amount: Money, payer: String, text: String) -> Self {
         Self {
+            number,
             day,
             swapped_day: Default::default(),
             amount,
@@ -82,6 +88,11 @@ impl Line {
 }
 
 impl Entries {
+    /// Starts with the report on the lines around a table's rows.
+    pub(super) fn of_table(report: LineReport) -> Self {
+        Self { statement: ParsedStatement { report, ..ParsedStatement::default() }, ..Self::default() }
+    }
+
     pub(super) fn add(&mut self, line: Line) -> Result<(), BadFile> {
         let (payer, text) = line.identity.as_ref().map_or((&line.payer, &line.text), |(payer, text)| (payer, text));
         let checksum = self.next_checksum(line.checksum_input(payer, text));
@@ -100,14 +111,19 @@ impl Entries {
         self.statement.has_balance_mismatch |= opening.zip(closing).is_some_and(|(from, to)| from + sum != to);
     }
 
-    /// Counts a line that is pending or has no amount.
-    pub(super) fn skip(&mut self) -> Result<(), BadFile> {
-        self.check_line_limit()?;
-        self.statement.skipped += 1;
+    pub(super) fn skip(&mut self, line: SkippedLine) -> Result<(), BadFile> {
+        self.count_entry()?;
+        self.statement.report.skip(line);
         Ok(())
     }
 
+    /// The statement, whose report does not count the added entries by kind yet.
     pub(super) fn finish(mut self) -> ParsedStatement {
+        let report = &mut self.statement.report;
+        report.skipped.sort_by_key(|it| it.line);
+        if !report.is_table {
+            report.total = self.count;
+        }
         for (at, input) in std::mem::take(&mut self.deferred) {
             let checksum = self.next_checksum(input);
             let entry = &mut self.statement.entries[at];
@@ -118,13 +134,15 @@ impl Entries {
 
     fn push(&mut self, line: Line, checksum: String, is_former: bool, is_batch_part: bool) -> Result<(), BadFile> {
         if line.amount.amount == 0 {
-            return self.skip();
+            let text = format!("{} {} {}", line.day, line.payer, line.text);
+            return self.skip(SkippedLine::new(line.number, LineKind::NoAmount, &text));
         }
-        self.check_line_limit()?;
+        self.count_entry()?;
         if is_former {
             self.deferred.push((self.statement.entries.len(), line.checksum_input(&line.payer, &line.text)));
         }
         self.statement.entries.push(Entry {
+            line: line.number,
             kind: line.kind(),
             day: line.day,
             swapped_day: line.swapped_day,
@@ -149,8 +167,9 @@ impl Entries {
         checksum
     }
 
-    fn check_line_limit(&self) -> Result<(), BadFile> {
-        if self.statement.entries.len() + self.statement.skipped < LINES_MAX { Ok(()) } else { Err(BadFile::TooLong) }
+    fn count_entry(&mut self) -> Result<(), BadFile> {
+        self.count += 1;
+        if self.count <= LINES_MAX { Ok(()) } else { Err(BadFile::TooLong) }
     }
 }
 

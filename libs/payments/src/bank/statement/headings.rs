@@ -56,13 +56,6 @@ pub(super) const MORE_PAYERS: &[&str] = &[
     "beneficiary", "beneficiarypayer", "payerbeneficiary", "sendername", "absender", "auftraggebername", "from", "nom",
 ];
 pub(super) const STATUS: &[&str] = &["status", "state", "info"];
-/// Values in the status or date column that mark an entry as not booked.
-#[rustfmt::skip]
-pub(super) const NOT_BOOKED: &[&str] = &[
-    "pending", "pdng", "notbooked", "reverted", "reversed", "declined", "failed", "cancelled", "vorgemerkt", "offen",
-    "ausstehend", "nichtgebucht", "storniert", "inbehandeling", "gereserveerd", "canceled", "rejected", "refused", "returned",
-    "abgelehnt", "zurückgewiesen", "geweigerd",
-];
 #[rustfmt::skip]
 pub(super) const BALANCES: &[&str] = &[
     "openingbalance", "closingbalance", "balancebroughtforward", "balancecarriedforward", "anfangssaldo", "endsaldo",

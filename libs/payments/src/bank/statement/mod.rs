@@ -1,7 +1,7 @@
 //! Bank statements: CAMT.053, MT940, CSV, and ZIP archives of the first two.
 //!
-//! [`parse`] returns every booked line, or an error if it would have to guess. For a CSV file, a [`Mapping`] resolves
-//! such errors, and [`sample`] returns the rows that a user needs to write one.
+//! [`parse`] returns every booked line and a report on all lines, or an error if it would have to guess. For a CSV
+//! file, a [`Mapping`] resolves such errors, and [`sample`] returns the rows that a user needs to write one.
 
 mod archive;
 mod camt;
@@ -15,12 +15,14 @@ mod mt940;
 pub(super) mod numbers;
 mod reversals;
 mod signs;
+mod statuses;
 #[cfg(test)]
 mod tests;
 
-pub use super::error::{BadFile, Expected, LINES_MAX, StatementError};
+pub use super::error::{BadFile, EntryPart, Expected, LINES_MAX, StatementError};
 pub use mapping::{DateFormat, Mapping, Sample};
 
+use super::line_report::{LineKind, LineReport};
 use super::table;
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money, OrderId};
@@ -30,8 +32,8 @@ use vestibule_engine::{Currency, Money, OrderId};
 pub struct ParsedStatement {
     /// The booked lines, in file order.
     pub entries: Vec<Entry>,
-    /// The number of lines that are pending or have no amount.
-    pub skipped: usize,
+    /// What became of each line of the file.
+    pub report: LineReport,
     /// Whether the lines of a CAMT or MT940 statement do not lead from its opening to its closing balance.
     pub has_balance_mismatch: bool,
 }
@@ -39,6 +41,8 @@ pub struct ParsedStatement {
 /// A line that the bank has booked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
+    /// The number of the line in which the entry starts, counted from 1.
+    pub line: usize,
     /// What the line means for the account.
     pub kind: EntryKind,
     /// The booking date.
@@ -79,6 +83,16 @@ pub enum EntryKind {
     Debit,
     /// A line that the bank marks as cancelling an earlier credit or debit.
     Reversal,
+}
+
+impl EntryKind {
+    const fn line_kind(self) -> LineKind {
+        match self {
+            Self::Credit | Self::ReversedCredit | Self::BatchTotal => LineKind::Incoming,
+            Self::Debit => LineKind::Outgoing,
+            Self::Reversal => LineKind::Reversal,
+        }
+    }
 }
 
 /// The incoming payments of a bank statement.
@@ -136,6 +150,9 @@ pub fn parse(file: &[u8], mapping: &Mapping, default_currency: Currency) -> Resu
         entries.finish()
     };
     reversals::mark_reversed_credits(&mut statement.entries);
+    for entry in &statement.entries {
+        statement.report.count(entry.kind.line_kind(), 1);
+    }
     Ok(statement)
 }
 
@@ -147,8 +164,8 @@ pub fn sample(file: &[u8]) -> Option<Sample> {
 
 /// Like [`parse`] without a mapping, but returns only the incoming payments that were not reversed.
 pub fn read(file: &[u8], default_currency: Currency) -> Result<Statement, BadFile> {
-    let ParsedStatement { entries, skipped, .. } = parse(file, &Mapping::default(), default_currency)?;
-    let count = entries.len() + skipped;
+    let ParsedStatement { entries, report, .. } = parse(file, &Mapping::default(), default_currency)?;
+    let count = entries.len() + report.count_of(LineKind::Pending);
     let credit =
         |Entry { kind, day, amount, payer, text, orders, checksum, former_checksum, is_batch_part, .. }| {
             let orders = match kind {

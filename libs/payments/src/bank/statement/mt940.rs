@@ -1,8 +1,9 @@
 //! Parses SWIFT MT940 statements. Each entry is a `:61:` field, followed by an `:86:` field with the remittance text.
 
-use super::BadFile;
 use super::entries::{Entries, Line, with_references};
+use super::{BadFile, EntryPart};
 use crate::amounts::from_decimal;
+use crate::bank::line_report::{LineKind, SkippedLine};
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money};
 
@@ -36,13 +37,16 @@ pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
     let mut sum = 0;
     let mut fields = fields(text).peekable();
     while let Some(field) = fields.next() {
-        let bad = || BadFile::Line(field.line);
+        let bad = |part| BadFile::Entry(field.line, part);
         match field.tag {
             "20" => is_closed = false,
             "60F" | "60M" => {
                 opening = parse_balance(&field.value);
                 sum = 0;
-                currency = Some(field.value.get(7..10).and_then(Currency::new).ok_or_else(bad)?);
+                currency = field.value.get(7..10).and_then(Currency::new);
+                if currency.is_none() && fields.peek().is_some() {
+                    return Err(bad(EntryPart::Currency));
+                }
                 is_closed = false;
             }
             "62F" | "62M" => {
@@ -50,8 +54,10 @@ pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
                 currency = None;
                 is_closed = true;
             }
+            "61" if fields.peek().is_none() => is_closed = false,
             "61" => {
-                let (line, rest) = currency.and_then(|it| parse_entry(&field.value, it)).ok_or_else(bad)?;
+                let (line, rest) =
+                    parse_entry(&field, currency.ok_or_else(|| bad(EntryPart::Currency))?).map_err(bad)?;
                 sum += i128::from(line.amount.amount);
                 let mut details = Vec::new();
                 while let Some(next) = fields.next_if(|next| matches!(next.tag, "86" | "NS")) {
@@ -61,9 +67,16 @@ pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
             }
             _ => {}
         }
+        // Such a text may have lost its entry, or have swallowed one whose tag is damaged.
+        if field.tag != "61" {
+            let stray = SkippedLine::new(field.line, LineKind::TextOnly, &field.value);
+            if !stray.orders.is_empty() {
+                entries.skip(stray)?;
+            }
+        }
     }
     // A truncated file may have lost part of its last remittance text, including the reference.
-    if is_closed { Ok(entries) } else { Err(BadFile::Line(text.lines().count())) }
+    if is_closed { Ok(entries) } else { Err(BadFile::Truncated(text.trim_end().lines().count())) }
 }
 
 /// Parses a balance such as `D270102EUR45,10` into minor units.
@@ -88,12 +101,28 @@ fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
 /// Splits a line that starts a field into tag and value. A SWIFT envelope may precede the first field.
 fn split_tag(line: &str) -> Option<(&str, &str)> {
     let line = line.trim_start_matches(char::is_control);
+    // An indented entry would otherwise pass for text of the entry before it.
+    let line = if line.trim_start().starts_with(":61:") { line.trim_start() } else { line };
     let line = if line.starts_with('{') || line.starts_with("-}") { line.split_once("{4:")?.1 } else { line };
     line.strip_prefix(':')?.split_once(':').filter(|(tag, _)| TAGS.contains(tag))
 }
 
 /// Parses a `:61:` field into a line without texts, and the remainder.
-fn parse_entry(value: &str, currency: Currency) -> Option<(Line, &str)> {
+fn parse_entry<'a>(field: &'a Field<'_>, currency: Currency) -> Result<(Line, &'a str), EntryPart> {
+    let (day, rest) = parse_booking_date(&field.value).ok_or(EntryPart::Date)?;
+    let marked = ["RC", "RD", "C", "D"].iter().find_map(|&mark| Some((mark, rest.strip_prefix(mark)?)));
+    let (mark, rest) = marked.ok_or(EntryPart::Sign)?;
+    // Skip the optional funds code.
+    let rest = rest.strip_prefix(|it: char| it.is_ascii_alphabetic()).unwrap_or(rest);
+    let (number, rest) = rest.split_at(rest.find(|it: char| it.is_ascii_alphabetic()).ok_or(EntryPart::Amount)?);
+    let amount = from_decimal(&number.trim_end().replace(',', "."), currency).ok_or(EntryPart::Amount)?.amount;
+    let amount = Money { amount: if matches!(mark, "C" | "RD") { amount } else { -amount }, currency };
+    let line = Line::new(field.line, day, amount, String::new(), String::new());
+    Ok((Line { is_reversal: mark.starts_with('R'), ..line }, rest))
+}
+
+/// Parses the dates at the start of a `:61:` field, and also returns the remainder.
+fn parse_booking_date(value: &str) -> Option<(Date, &str)> {
     let pair = |at: usize| value.get(at..at + 2)?.parse::<i8>().ok();
     let mut year = 2_000 + i16::from(pair(0)?);
     let mut month = pair(2)?;
@@ -108,14 +137,7 @@ fn parse_entry(value: &str, currency: Currency) -> Option<(Line, &str)> {
     }
     // Banks that count 30 days in every month write 30 February.
     let day = if month == 2 && day <= 30 { day.min(Date::new(year, 2, 1).ok()?.days_in_month()) } else { day };
-    let (mark, rest) = ["RC", "RD", "C", "D"].iter().find_map(|&mark| Some((mark, rest.strip_prefix(mark)?)))?;
-    // Skip the optional funds code.
-    let rest = rest.strip_prefix(|it: char| it.is_ascii_alphabetic()).unwrap_or(rest);
-    let (number, rest) = rest.split_at(rest.find(|it: char| it.is_ascii_alphabetic())?);
-    let amount = from_decimal(&number.trim_end().replace(',', "."), currency)?.amount;
-    let amount = Money { amount: if matches!(mark, "C" | "RD") { amount } else { -amount }, currency };
-    let line = Line::new(Date::new(year, month, day).ok()?, amount, String::new(), String::new());
-    Some((Line { is_reversal: mark.starts_with('R'), ..line }, rest))
+    Some((Date::new(year, month, day).ok()?, rest))
 }
 
 /// The parts of an `:86:` field.

@@ -1,4 +1,5 @@
 mod csv_layouts;
+mod line_reports;
 mod reversals;
 
 use super::*;
@@ -205,8 +206,8 @@ fn zip_archive_is_read_as_its_statements() {
     let [first, second] = ["45", "46"].map(|amount| camt(&[entry(amount, "BOOK", "")]).into_bytes());
     let credits = read(&zip(&[&first, b"%PDF-1.7", &second, &first]), EUR).unwrap().credits;
     assert_eq!(credits.iter().map(|it| it.amount.amount).collect::<Vec<_>>(), [4_500, 4_600]);
-    assert_eq!(read(&zip(&[&first, &second[..second.len() - 9]]), EUR), Err(BadFile::Format));
-    assert_eq!(read(&zip(&[b"<workbook/>"]), EUR), Err(BadFile::Format));
+    assert_eq!(read(&zip(&[&first, &second[..second.len() - 9]]), EUR), Err(BadFile::Truncated(2)));
+    assert_eq!(read(&zip(&[b"<workbook/>"]), EUR), Err(BadFile::NoStatement));
     assert_eq!(read(&zip(&[&vec![0; 33 << 20]]), EUR), Err(BadFile::TooLong));
 }
 
@@ -236,12 +237,12 @@ fn debits_are_recognised_in_every_csv_notation() {
 fn a_bad_file_is_refused_with_the_reason() {
     for (file, why) in [
         (String::new(), BadFile::Format),
-        ("PK\x03\x04\nDate,Amount,Text".into(), BadFile::Format),
+        ("PK\x03\x04\nDate,Amount,Text".into(), BadFile::Archive),
         ("%PDF-1.7".into(), BadFile::Format),
         ("<!DOCTYPE a [<!ENTITY b 'c'>]><BkToCstmrStmt/>".into(), BadFile::Format),
         (camt(&["<a b='/>'><!--</a>-->".repeat(50_000), "</a>".repeat(50_000)]), BadFile::Format),
-        (camt(&[entry("1,5", "BOOK", "")]), BadFile::Line(2)),
-        (":20:1\n:60F:C270101EUR0,\n:61:270101C7,NTRF\n:86:RF".into(), BadFile::Line(4)),
+        (camt(&[entry("1,5", "BOOK", "")]), BadFile::Entry(2, EntryPart::Amount)),
+        (":20:1\n:60F:C270101EUR0,\n:61:270101C7,NTRF\n:86:RF".into(), BadFile::Truncated(4)),
         ("Date;Amount;Text\n2.1.27;12".into(), BadFile::Line(2)),
         ("Date;Amount;Text\n46377;12;a".into(), BadFile::Line(2)),
         ("Date;Text\n".into(), BadFile::Column("amount")),
@@ -272,7 +273,9 @@ fn truncated_or_corrupt_file_never_panics() {
 #[test]
 fn error_names_the_cell_of_a_line_with_another_shape() {
     for (file, start) in [
-        ("Date;Amount;Text\n2.1.27;12;a;35373;\n", "line 2, column 4 has \"35373\": expected no more cells"),
+        ("Date;Text;Amount\n2.1.27;a;12;35373;\n", "line 2, column 4 has \"35373\": expected no more cells"),
+        ("Date,Amount,Text\n2.1.27,12,50,a\n", "line 2, column 4 has \"a\": expected no more cells"),
+        ("Date;Name;Amount;Text\n2.1.27;Flat;7;12;a\n", "line 2, column 5 has \"a\": expected no more cells"),
         ("Date;Amount;Text\n2.1.27;12", "line 2, column 3 (Text) has \"\": expected a cell"),
         ("Date;Credit;Debit;Text\n2.1.27;12;5;a\n", "line 2, column 3 (Debit) has \"5\": expected either"),
     ] {
