@@ -1,6 +1,7 @@
 //! The ledger and payout lists.
 
 use super::accounting::OrderBalanceBody;
+use super::imports::ImportReportBody;
 use super::receipts::TaxSumBody;
 use crate::ids::{OrderId, PaymentId, ShowtimeId};
 use crate::money::MoneyBody;
@@ -51,19 +52,25 @@ pub struct LedgerLineBody {
 
 /// Totals for one currency.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct LedgerSums {
     /// The payment method or account. `null` for the overall total.
     pub way: Option<String>,
-    /// The total paid. For a date range that covers all sales, this equals the sum of `captured` in the showtime
-    /// reports.
+    /// `received` plus `writtenOff`. For a date range that covers all sales, this equals the sum of `captured` in the
+    /// showtime reports.
     pub paid: MoneyBody,
     /// The total refunded. For a date range that covers all sales, this equals the sum of `refunded` in the showtime
     /// reports.
     pub refunded: MoneyBody,
-    /// The amount lost to disputes, to refunds issued in the provider's dashboard and to write-offs. Reports include
-    /// only the write-offs.
+    /// `chargebacks` plus `writtenOff`.
     pub withdrawn: MoneyBody,
     pub net: MoneyBody,
+    /// The money that arrived, less reversed transfers.
+    pub received: MoneyBody,
+    /// The amount lost to disputes and to refunds issued in the provider's dashboard. Reports do not include it.
+    pub chargebacks: MoneyBody,
+    /// The shortfalls that staff wrote off. A write-off moves no money.
+    pub written_off: MoneyBody,
 }
 
 /// The response to `GET /ledger/balance`.
@@ -128,6 +135,7 @@ pub struct DebtBody {
 
 /// The response to `POST /payouts`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct PayoutBody {
     /// The lines of the payout list, in file order.
     pub items: Vec<PayoutLineBody>,
@@ -135,6 +143,12 @@ pub struct PayoutBody {
     pub missing: Vec<LedgerLineBody>,
     /// Totals per currency, excluding the payout transfers themselves.
     pub sums: Vec<PayoutSums>,
+    /// Whether a Stripe report has neither fees nor net amounts. The net sums then still include the payments' fees.
+    #[serde(default)]
+    pub fees_missing: bool,
+    /// What became of each line of the file.
+    #[serde(default)]
+    pub lines: ImportReportBody,
 }
 
 /// A line of a payout list.

@@ -34,6 +34,7 @@ pub mod draw;
 pub mod free_form;
 pub mod health;
 pub mod holds;
+pub mod imports;
 pub mod invitation_codes;
 pub mod ledger;
 pub mod mail;

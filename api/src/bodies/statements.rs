@@ -1,5 +1,6 @@
 //! Bank statement imports.
 
+use super::imports::ImportReportBody;
 use crate::ids::{OrderId, PaymentId};
 use crate::money::MoneyBody;
 use serde::{Deserialize, Serialize};
@@ -14,8 +15,11 @@ pub struct StatementImportBody {
     pub items: Vec<StatementCreditBody>,
     /// Debits and reversals that reference one of your orders. They are never booked.
     pub debits: Vec<StatementDebitBody>,
-    /// The number of other lines: outgoing or pending transactions.
+    /// The number of outgoing payments, reversals and pending payments.
     pub others: u64,
+    /// What became of each line of the file.
+    #[serde(default)]
+    pub lines: ImportReportBody,
     /// Whether the lines of a CAMT or MT940 statement do not lead from its opening to its closing balance.
     pub balance_mismatch: bool,
     /// Whether the results are only predicted.
@@ -42,6 +46,11 @@ pub struct StatementCreditBody {
     /// (ambiguous or impossible), `split` (not the sum that its orders await), `batch` (a total of several payments),
     /// `duplicate` (possibly recorded already), `reversed` (a later line takes it back) or `undone` (you reversed it).
     pub reason: Option<String>,
+    /// The part of `amount` that is not booked, if the result is `unknown` or `doubtful`.
+    pub unbooked_amount: Option<MoneyBody>,
+    /// A `lineId` with which `confirmTransfer` books `unbookedAmount` as a further payment, even if the order has an
+    /// equal one.
+    pub unbooked_id: Option<String>,
     /// The first of `orderIds`, unless the result is `unknown`.
     pub order_id: Option<OrderId>,
     /// The orders that the line references or was booked for.

@@ -55,9 +55,9 @@ endpoints!(
     /// Imports a bank statement, booking each transfer once.
     ///
     /// Send the file as the raw body: CAMT.053, MT940, a ZIP of these, or CSV, at most 16 MiB and 20,000 lines.
-    /// Importing it again is safe. Ambiguous lines are returned but not booked. For a CSV file, the parameters override
-    /// what is detected. Without any, the mapping saved on the statement page applies. Columns are counted from 1, and
-    /// 0 means that there is none.
+    /// Importing it again is safe. Ambiguous lines are returned but not booked, and `lines` accounts for every line and
+    /// file. For a CSV file, the parameters override what is detected. Without any, the mapping saved on the statement
+    /// page applies. Columns are counted from 1, and 0 means that there is none.
     pub static LOAD_STATEMENT: Endpoint<(), Raw, StatementImportBody> = Endpoint::post("/api/v1/statements")
         .for_organisation(Scope::Money)
         .audited_as("statement")

@@ -3,6 +3,7 @@
 use super::pagination::Page;
 use super::receipts::tax_sums;
 use super::reports::{export_response, parse_format, slug};
+use super::statements::line_report_body;
 use crate::common::spreadsheet::export_text;
 use crate::common::validation::order_number;
 use crate::http::body::read_body;
@@ -24,7 +25,7 @@ use vestibule_api::bodies::ledger::{
 use vestibule_api::bodies::receipts::TaxSumBody;
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
-use vestibule_engine::LedgerLine;
+use vestibule_engine::{LedgerLine, Money};
 
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
@@ -105,8 +106,18 @@ pub(super) async fn resolve_unmatched(
 
 fn body(ledger: &Ledger, taxes: Vec<TaxSumBody>) -> LedgerBody {
     let sums = ledger.sums().into_iter().map(|((_, payment_method), sums)| {
-        let [paid, refunded, withdrawn, net] = sums.map(MoneyBody::from);
-        LedgerSums { way: payment_method.map(str::to_owned), paid, refunded, withdrawn, net }
+        let [received, refunded, chargebacks, net] = sums.columns;
+        let with_write_offs = |sum: Money| Money { amount: sum.amount.saturating_add(sums.written_off.amount), ..sum };
+        LedgerSums {
+            way: payment_method.map(str::to_owned),
+            paid: with_write_offs(received).into(),
+            refunded: refunded.into(),
+            withdrawn: with_write_offs(chargebacks).into(),
+            net: net.into(),
+            received: received.into(),
+            chargebacks: chargebacks.into(),
+            written_off: sums.written_off.into(),
+        }
     });
     LedgerBody {
         from: ledger.from.to_string(),
@@ -152,7 +163,12 @@ pub(super) async fn compare_payout(
         let [gross, fees, net] = sums.map(MoneyBody::from);
         PayoutSums { gross, fees, net }
     });
-    let body =
-        PayoutBody { items: items.collect(), missing: payout.missing().map(line_body).collect(), sums: sums.collect() };
+    let body = PayoutBody {
+        items: items.collect(),
+        missing: payout.missing().map(line_body).collect(),
+        sums: sums.collect(),
+        fees_missing: payout.lacks_fees,
+        lines: line_report_body(&payout.report),
+    };
     json(StatusCode::OK, &body)
 }

@@ -10,10 +10,12 @@ use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use http::StatusCode;
 use std::sync::Arc;
+use vestibule_api::bodies::imports::{ImportReportBody, SkippedFileBody, SkippedLineBody};
 use vestibule_api::bodies::statements::{
     StatementCreditBody, StatementDebitBody, StatementImportBody, StatementTransferBody,
 };
 use vestibule_engine::{Currency, Money, OrderId, PaymentId};
+use vestibule_payments::bank::line_report::{LineKind, LineReport, SkippedFile, SkippedLine};
 use vestibule_payments::bank::statement::Mapping;
 
 /// The file is the body.
@@ -42,17 +44,44 @@ pub(super) async fn import(
         true => app.bank_transfers.match_statement(caller, parsed).await?,
         false => app.bank_transfers.book_statement(caller, parsed).await?,
     };
+    let others = [LineKind::Outgoing, LineKind::Reversal, LineKind::Pending].map(|it| statement.report.count_of(it));
     let body = StatementImportBody {
         items: statement.lines.into_iter().map(credit_body).collect(),
         debits: statement.debits.into_iter().map(debit_body).collect(),
         balance_mismatch: statement.has_balance_mismatch,
-        others: statement.others as u64,
+        others: others.iter().sum::<usize>() as u64,
+        lines: line_report_body(&statement.report),
         dry_run: is_dry_run,
     };
     json(StatusCode::OK, &body)
 }
 
-fn credit_body(StatementLine { id, entry, status, orders, shares, earlier }: StatementLine) -> StatementCreditBody {
+pub(super) fn line_report_body(report: &LineReport) -> ImportReportBody {
+    let line_body = |line: &SkippedLine| SkippedLineBody {
+        file: line.file.clone(),
+        line: line.line as u64,
+        reason: line.kind.as_str().to_owned(),
+        text: line.text.clone(),
+        order_ids: line.orders.iter().map(Into::into).collect(),
+    };
+    let file_body = |file: &SkippedFile| SkippedFileBody {
+        name: file.name.clone(),
+        reason: if file.is_csv { "csv" } else { "unsupported" }.to_owned(),
+    };
+    let skipped: Vec<_> = report.listed().into_iter().map(line_body).collect();
+    ImportReportBody {
+        unit: if report.is_table { "lines" } else { "entries" }.to_owned(),
+        total: report.total as u64,
+        counts: report.counts.iter().map(|(kind, &count)| (kind.as_str().to_owned(), count as u64)).collect(),
+        more_skipped: (report.skipped.len() - skipped.len()) as u64,
+        skipped,
+        skipped_files: report.skipped_files.iter().map(file_body).collect(),
+    }
+}
+
+fn credit_body(line: StatementLine) -> StatementCreditBody {
+    let unbooked = line.unbooked();
+    let StatementLine { id, entry, status, orders, shares, earlier, .. } = line;
     let split_id = split_id(&id, entry.amount);
     StatementCreditBody {
         line_id: if entry.orders.len() > 1 { split_id.clone() } else { id },
@@ -64,6 +93,8 @@ fn credit_body(StatementLine { id, entry, status, orders, shares, earlier }: Sta
         text: entry.text,
         result: status.as_str().to_owned(),
         reason: status.reason().map(str::to_owned),
+        unbooked_amount: unbooked.as_ref().map(|it| it.amount.into()),
+        unbooked_id: unbooked.map(|it| it.id),
         order_id: if status.as_str() == "unknown" { None } else { orders.first().map(Into::into) },
         order_ids: orders.iter().map(Into::into).collect(),
         transfers: shares.into_iter().map(|it| transfer_body(it.order, it.payment, it.amount)).collect(),

@@ -3,11 +3,11 @@
 use super::sample::{AnyPage, add_variant, find_name, form_state};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::views::{
-    Awaited, AwaitedTransfer, BankDetail, Checkout, Forms, Invoice, LedgerPart, LedgerSumRow, MatchedBuyer, MoneyPage,
-    MoneyRow, Notice, Order, OrderFinances, OrderLink, OrderState, OrderStatusView, OrganiserOrder, Outstanding,
-    OwingRow, PaidElsewhere, PaymentOptions, PayoutFileLine, PayoutLedgerLine, PayoutPage, PayoutRow, ProviderAccount,
-    RefundDue, ResultCount, SaleTerms, SandboxPage, StatementPage, StatementPreview, StatementQuestion, StatementRow,
-    TransferForm, UnmatchedPaymentRow, Unreadable,
+    Awaited, AwaitedTransfer, BankDetail, Checkout, Forms, Invoice, LedgerPart, LedgerSumRow, LineReportView,
+    MatchedBuyer, MoneyPage, MoneyRow, Notice, Order, OrderFinances, OrderLink, OrderState, OrderStatusView,
+    OrganiserOrder, Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutFileLine, PayoutLedgerLine, PayoutPage,
+    PayoutRow, ProviderAccount, RefundDue, ResultCount, SaleTerms, SandboxPage, SkippedFileRow, SkippedLineRow,
+    StatementPage, StatementPreview, StatementQuestion, StatementRow, TransferForm, UnmatchedPaymentRow, Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -157,6 +157,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         zone: "Europe/Vienna".to_owned(),
         query: "from=2027-01-01&to=2027-01-31".to_owned(),
         sums: sums.map(sum).into(),
+        written_off: vec![euros(25)],
         methods: vec!["stripe".to_owned(), "transfer".to_owned()],
         rows: rows(),
         count: 812,
@@ -187,8 +188,11 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     let empty = MoneyPage { forms: Forms::default(), ledger, owing: Vec::new(), account: None, ..full.clone() };
     let wrong = form_state(&values, &[("from", "span"), ("to", "day"), ("iban", "iban"), ("bic", "bic")], None);
     let mut all = vec![("books", full), ("wrong", MoneyPage { forms: wrong, ledger: None, ..empty.clone() })];
-    for why in ["format", "date", "amount", "text", "currency", "id", "line", "long"] {
-        let unreadable = Some(Unreadable { of: "statement", why: why.to_owned(), line: 14 });
+    let causes = "format date amount text currency id line long quote truncated xml entry-amount entry-currency \
+                  entry-date entry-sign entry-status archive no-statement payment-export net";
+    for why in causes.split(' ') {
+        let file = (why == "truncated").then(|| "2027-01-08.xml".to_owned());
+        let unreadable = Some(Unreadable { of: "statement", why: why.to_owned(), line: 14, file });
         all.push((why, MoneyPage { unreadable, ..empty.clone() }));
     }
     for (name, view) in all {
@@ -261,6 +265,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         payer: "Ann Byrne".to_owned(),
         text: if at < 2 { "Tickets for Saturday" } else { REFERENCE }.to_owned(),
         result,
+        whole: (at == 0).then(|| euros(380)),
         order: (at >= 2).then(order),
         carried: if at < 3 { "line" } else { "" }.to_owned(),
         refused: (at == 1).then(|| "1-9999".to_owned()),
@@ -272,7 +277,10 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         ResultCount { result: "part", count: 1 },
         ResultCount { result: "paid", count: 340 },
     ];
-    let loaded = StatementPage { counts, rows: rows.collect(), more: 40, others: 7, ..StatementPage::default() };
+    let kinds = "incoming outgoing pending notBooked unclearStatus noAmount noDate textOnly summary \
+                 header continuation blank";
+    let report = Some(LineReportView { skipped: vec![skipped_line("noAmount", None)], ..line_report(true, kinds) });
+    let loaded = StatementPage { counts, rows: rows.collect(), more: 40, report, ..StatementPage::default() };
     let buyer = Some(MatchedBuyer { name: "Ann Byrne".to_owned(), total: euros(190), status: OrderStatusView::ToPay });
     let rows = vec![StatementRow { result: "check", buyer, ..loaded.rows[2].clone() }];
     let asked =
@@ -290,9 +298,26 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         ours: (!["unknown", "account"].contains(&result))
             .then(|| PayoutLedgerLine { order: order(), amount: euros(if result == "differs" { 72 } else { 190 }) }),
     });
-    let view =
-        PayoutPage { sums: vec![[48_210, 930, 47_280].map(euros)], differences: 3, rows: rows.into(), more: 312 };
+    let view = PayoutPage {
+        sums: vec![[48_210, 930, 47_280].map(euros)],
+        differences: 3,
+        rows: rows.into(),
+        more: 312,
+        lacks_fees: true,
+        report: line_report(true, "transaction header"),
+    };
     page(samples, "office-report", "payout", "/organiser/money", Box::new(view));
+}
+
+/// A report with three lines of each of these kinds.
+fn line_report(is_table: bool, kinds: &'static str) -> LineReportView {
+    let counts: Vec<_> = kinds.split(' ').map(|result| ResultCount { result, count: 3 }).collect();
+    LineReportView { is_table, total: 3 * counts.len() as u64, counts, ..LineReportView::default() }
+}
+
+fn skipped_line(reason: &'static str, file: Option<&str>) -> SkippedLineRow {
+    let text = format!("2027-01-08 | Ann Byrne | {REFERENCE}");
+    SkippedLineRow { file: file.map(str::to_owned), line: 14, reason, text, orders: vec![order()] }
 }
 
 /// The preview with its questions, the result with its debits, and the undo.
@@ -338,6 +363,14 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         page.preview = preview;
         page.booked = vec!["transfer".to_owned()];
         page.has_balance_mismatch = true;
+        page.more_debits = 2;
+        let file = |name: &str| SkippedFileRow { name: name.to_owned(), is_csv: name.ends_with(".csv") };
+        page.report = Some(LineReportView {
+            skipped: vec![skipped_line("batchRest", Some("2027-01-08.xml"))],
+            more: 2,
+            skipped_files: vec![file("savings.csv"), file("2027-01-08.pdf")],
+            ..line_report(false, "incoming reversal batchRest repeated")
+        });
         page.debits = vec![row("reversible", "transfer"), row("refund", ""), row("unmatched", "")];
     }
     let page = add_variant(samples, "statement-empty", "undone").view::<StatementPage>();

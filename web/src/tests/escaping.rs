@@ -307,6 +307,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     if let Some(books) = sample.get_mut::<MoneyPage>() {
         books.forms.values.values_mut().for_each(|text| *text = other());
         books.owing.iter_mut().for_each(|row| row.email = other());
+        books.unreadable.iter_mut().for_each(|it| it.file = Some(other()));
         books.ledger.iter_mut().flat_map(|ledger| &mut ledger.rows).for_each(|row| {
             row.method = other();
             row.reference = other();
@@ -323,12 +324,24 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
             row.payer = other();
             row.text = other();
         }
+        if let Some(report) = &mut statement.report {
+            for row in &mut report.skipped {
+                row.file = Some(other());
+                row.text = other();
+            }
+            report.skipped_files.iter_mut().for_each(|file| file.name = other());
+        }
         if let Some(preview) = &mut statement.preview {
             let cells = preview.headings.iter_mut().chain(preview.rows.iter_mut().flatten());
             let cells =
                 cells.chain(preview.question.iter_mut().map(|it| &mut it.cell)).chain(preview.mapping.values_mut());
             cells.for_each(|cell| *cell = other());
         }
+    }
+    if let Some(page) = sample.get_mut::<ConfirmCodes>() {
+        let names = page.unread_sheets.iter_mut().chain(&mut page.hidden_sheets);
+        let codes = page.codes.iter_mut().chain(page.unusual.iter_mut().map(|it| &mut it.text));
+        names.chain(codes).for_each(|text| *text = other());
     }
     if let Some(payout) = sample.get_mut::<PayoutPage>() {
         payout.rows.iter_mut().for_each(|row| row.label = other());
@@ -451,7 +464,10 @@ fn identity_with_texts(page: &mut IdentityPage, text: &str) {
             texts.extend(keys.iter_mut().flat_map(|it| it.bounds.iter_mut().chain([&mut it.name])))
         }
         Topic::Log { audit_entries, .. } => {
-            texts.extend(audit_entries.iter_mut().flat_map(|it| it.detail.iter_mut().chain([&mut it.name])))
+            for entry in audit_entries {
+                texts.extend(entry.detail.iter_mut().chain([&mut entry.name]));
+                texts.extend(entry.changes.iter_mut().flat_map(|it| [&mut it.label, &mut it.before, &mut it.after]));
+            }
         }
         Topic::Organisations { organisations } => {
             texts.extend(organisations.iter_mut().map(|organisation| &mut organisation.name))

@@ -81,6 +81,9 @@ pub struct PayoutPage {
     pub rows: Vec<PayoutRow>,
     /// The number of lines that are not shown.
     pub more: u64,
+    /// Whether the file does not give the fees of its payments.
+    pub lacks_fees: bool,
+    pub report: LineReportView,
 }
 
 impl PageView for PayoutPage {
@@ -139,10 +142,12 @@ pub struct Invoice {
 pub struct Unreadable {
     /// The kind of file: `statement` or `payout`.
     pub of: &'static str,
-    /// The suffix of the Fluent key `money-file-`.
+    /// The suffix of the Fluent key `finance-file-`.
     pub why: String,
     /// The line number of the error or, if the file is too long, the maximum number of lines.
     pub line: u64,
+    /// The name of the unreadable file, if that is in a ZIP archive.
+    pub file: Option<String>,
 }
 
 /// The ledger for a date range.
@@ -154,6 +159,8 @@ pub struct LedgerPart {
     /// Paid, refunded, withdrawn and net totals per payment method and currency. A method of `None` is the overall
     /// total.
     pub sums: Vec<LedgerSumRow>,
+    /// The write-offs in each currency that has any. They are in none of the sums.
+    pub written_off: Vec<Money>,
     /// The payment methods to filter by.
     pub methods: Vec<String>,
     /// The newest entries.
@@ -304,4 +311,46 @@ pub struct PayoutFileLine {
 pub struct PayoutLedgerLine {
     pub order: OrderLink,
     pub amount: Money,
+}
+
+/// What became of each line of a statement or payout report.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct LineReportView {
+    /// Whether the lines of a table are counted, and not entries.
+    pub is_table: bool,
+    /// The sum of `counts`.
+    pub total: u64,
+    /// Each result is the suffix of the Fluent key `file-line-`.
+    pub counts: Vec<ResultCount>,
+    /// The skipped lines that reference an order or may be a payment.
+    pub skipped: Vec<SkippedLineRow>,
+    /// The number of such lines that are not shown.
+    pub more: u64,
+    pub skipped_files: Vec<SkippedFileRow>,
+}
+
+/// A line that was not read as a payment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SkippedLineRow {
+    /// The name of the line's file, if that is in a ZIP archive.
+    pub file: Option<String>,
+    pub line: u64,
+    /// The suffix of the Fluent key `file-line-`.
+    pub reason: &'static str,
+    pub text: String,
+    pub orders: Vec<OrderLink>,
+}
+
+/// A file of a ZIP archive that was not read.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SkippedFileRow {
+    pub name: String,
+    pub is_csv: bool,
+}
+
+/// How many of a file's lines have one result.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ResultCount {
+    pub result: &'static str,
+    pub count: u64,
 }

@@ -1,6 +1,6 @@
 //! The import of a bank statement.
 
-use super::{Moment, Money, OrderLink, OrderStatusView, PageView};
+use super::{LineReportView, Moment, Money, OrderLink, OrderStatusView, PageView, ResultCount};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -12,12 +12,14 @@ pub struct StatementPage {
     pub rows: Vec<StatementRow>,
     /// The number of lines that are not shown.
     pub more: u64,
-    /// The number of lines that are not incoming payments.
-    pub others: u64,
+    /// Set on the pages that follow the upload of a readable file.
+    pub report: Option<LineReportView>,
     /// Set while nothing is booked yet.
     pub preview: Option<StatementPreview>,
     /// The debits that reference an order. `carried` identifies the transfer that a debit may take back.
     pub debits: Vec<StatementRow>,
+    /// The number of debits that are not shown.
+    pub more_debits: u64,
     /// Whether the lines do not lead from the opening to the closing balance.
     pub has_balance_mismatch: bool,
     /// The ids of the transfers that were just booked, for the undo form.
@@ -72,6 +74,8 @@ pub struct StatementRow {
     /// The bank's booking date.
     pub day: Moment,
     pub amount: Money,
+    /// The whole amount of a partly matched line, of which `amount` is the rest.
+    pub whole: Option<Money>,
     pub payer: String,
     pub text: String,
     /// The suffix of the Fluent key `statement-`.
@@ -91,13 +95,6 @@ pub struct StatementRow {
     pub share: String,
     /// An order number that the text of an unmatched line contains.
     pub suggestion: String,
-}
-
-/// How many of a statement's lines have one result.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct ResultCount {
-    pub result: &'static str,
-    pub count: u64,
 }
 
 /// The buyer, total and status of a manually matched order, for confirmation before booking.

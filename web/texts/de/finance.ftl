@@ -26,6 +26,8 @@ finance-refunded = Erstattet
 finance-withdrawn = Rückbuchungen
 finance-net = Saldo
 finance-sums-hint = Rückbuchungen umfassen auch Erstattungen im Dashboard Ihres Zahlungsanbieters und erscheinen nicht in den Verkaufsberichten. Gebühren des Anbieters sind nicht abgezogen.
+finance-export-headings = In den Exporten heißen diese Summen Bezahlt, Erstattet, Zurückgeholt und Saldo.
+finance-written-off = { $amount } wurden abgeschrieben. Eine Abschreibung bewegt kein Geld und steht deshalb in keiner dieser Summen.
 finance-xlsx = Excel-Export
 finance-csv = CSV-Export
 finance-what = Transaktion
@@ -97,6 +99,18 @@ finance-file-text = Die Datei hat keine Spalte für den Verwendungszweck. Es wur
 finance-file-currency = Die Datei hat keine Währungsspalte. Es wurde nichts importiert.
 finance-file-id = Die Datei hat keine Spalte mit den IDs der Transaktionen. Es wurde nichts importiert.
 finance-file-line = Wir konnten Zeile { $line } der Datei nicht lesen. Es wurde nichts importiert.
+finance-file-quote = Ein Anführungszeichen in Zeile { $line } wird dort nicht geschlossen und verschluckt die folgenden Zeilen. Entfernen Sie es oder ergänzen Sie das schließende. Es wurde nichts importiert.
+finance-file-truncated = Die Datei ist unvollständig: Sie endet in Zeile { $line } mitten in einem Auszug. Bitte laden Sie sie erneut herunter. Es wurde nichts importiert.
+finance-file-xml = Zeile { $line } der Datei ist kein gültiges XML. Bitte laden Sie sie erneut herunter. Es wurde nichts importiert.
+finance-file-entry-amount = Der Umsatz in Zeile { $line } hat keinen gültigen Betrag. Es wurde nichts importiert.
+finance-file-entry-currency = Der Umsatz in Zeile { $line } hat keine gültige Währung. Es wurde nichts importiert.
+finance-file-entry-date = Der Umsatz in Zeile { $line } hat kein gültiges Datum. Es wurde nichts importiert.
+finance-file-entry-sign = Der Umsatz in Zeile { $line } hat kein gültiges Soll/Haben-Kennzeichen. Es wurde nichts importiert.
+finance-file-entry-status = Der Umsatz in Zeile { $line } hat keinen gültigen Status. Es wurde nichts importiert.
+finance-file-archive = Die ZIP-Datei ist beschädigt oder verschlüsselt. Laden Sie sie erneut herunter oder entpacken Sie sie und laden Sie die Dateien einzeln hoch. Es wurde nichts importiert.
+finance-file-no-statement = Die ZIP-Datei enthält keine CAMT- oder MT940-Datei. Entpacken Sie sie und laden Sie jede CSV-Datei einzeln hoch. Es wurde nichts importiert.
+finance-file-payment-export = Die Datei ist ein Export von Zahlungen. Bitte laden Sie stattdessen den Auszahlungsbericht hoch. Es wurde nichts importiert.
+finance-file-net = Der Nettobetrag in Zeile { $line } ist nicht der Bruttobetrag abzüglich der Gebühr. Bitte exportieren Sie den Bericht erneut mit allen Spalten. Es wurde nichts importiert.
 finance-file-long = Die Datei hat mehr als { $line } Zeilen. Bitte exportieren Sie einen kürzeren Zeitraum.
 
 ## Ein Kontoauszug
@@ -183,10 +197,48 @@ statement-reversed = { $count ->
 statement-not-reversed = Die Überweisungen dieser Bestellungen ließen sich nicht stornieren, etwa weil das Geld schon erstattet wurde:
 statement-paid-from = Bezahlt vom Konto:
 statement-empty = Dieser Kontoauszug enthält keine Zahlungseingänge.
-statement-others = { $count ->
-    [one] Wir haben { $count } ausgehende oder vorgemerkte Zahlung übersprungen.
-   *[other] Wir haben { $count } ausgehende oder vorgemerkte Zahlungen übersprungen.
+statement-rest = Von dieser Überweisung über { $whole } sind { $amount } noch nicht zugeordnet.
+
+## Die Zeilen eines Kontoauszugs oder einer Auszahlungsliste
+
+file-total-lines = { $count ->
+    [one] Die Datei hat { $count } Zeile.
+   *[other] Die Datei hat { $count } Zeilen.
 }
+file-total-entries = { $count ->
+    [one] Die Datei hat { $count } Eintrag.
+   *[other] Die Datei hat { $count } Einträge.
+}
+file-skipped-files = { $count ->
+    [one] Wir haben { $count } Datei aus dem ZIP-Archiv nicht gelesen.
+   *[other] Wir haben { $count } Dateien aus dem ZIP-Archiv nicht gelesen.
+}
+file-skipped-csv = Laden Sie diese CSV-Datei einzeln hoch.
+file-skipped-unsupported = Das ist keine CAMT- oder MT940-Datei.
+file-skipped-lines = { $count ->
+    [one] Wir haben { $count } Zeile übersprungen, die eine Bestellung nennt oder eine Zahlung sein kann.
+   *[other] Wir haben { $count } Zeilen übersprungen, die eine Bestellung nennen oder Zahlungen sein können.
+}
+file-skipped-text = Übersprungene Zeilen werden nicht erfasst. Fehlt Geld, korrigieren Sie die Datei und laden Sie sie erneut hoch.
+file-line = Zeile
+file-line-number = Zeile { $line }
+file-reason = Grund
+file-line-incoming = Zahlungseingang
+file-line-outgoing = Zahlungsausgang
+file-line-reversal = Rückbuchung
+file-line-transaction = Transaktion
+file-line-pending = Vorgemerkt
+file-line-notBooked = Fehlgeschlagen, storniert oder nicht gebucht
+file-line-unclearStatus = Unklarer Status
+file-line-noAmount = Ohne Betrag
+file-line-noDate = Ohne Datum
+file-line-textOnly = Text ohne Datum und Betrag
+file-line-batchRest = Ungeklärter Rest einer Sammelbuchung
+file-line-repeated = Schon aus einer anderen Datei gelesen
+file-line-summary = Saldo oder Summe
+file-line-header = Kopfzeile oder darüber
+file-line-continuation = Fortsetzung der Zeile darüber
+file-line-blank = Leer
 
 ## Eine Auszahlungsliste
 
@@ -200,6 +252,7 @@ payout-differences = { $count ->
    *[other] { $count } Transaktionen weichen ab.
 }
 payout-unchanged = Der Vergleich ändert nichts im Journal.
+payout-no-fees = Der Bericht hat keine Spalte für Gebühren oder Nettobeträge. Die Gebühren seiner Zahlungen sind unten deshalb nicht abgezogen. Exportieren Sie ihn erneut mit allen Spalten.
 payout-gross = Brutto
 payout-fees = Gebühren
 payout-net = Netto
@@ -250,7 +303,12 @@ ledger-owes-undelivered = Die Erstattung über Ihren Zahlungsanbieter ist fehlge
 ledger-failure-reason = Begründung des Anbieters:
 ledger-also-owed = Außerdem zu erstatten: { $amount }
 ledger-refund-currency = Währung
-ledger-sync-text = Fehlt eine Erstattung oder Rückbuchung?
+ledger-paying = Eine Zahlung über { $amount } läuft
+ledger-paying-text = Der Kunde hat möglicherweise schon bezahlt. Prüfen Sie das beim Zahlungsanbieter, bevor Sie eine weitere Zahlung annehmen.
+ledger-paying-other = Weitere Zahlung annehmen
+ledger-owes-mixed = Der Kunde hat auf mehrere Arten bezahlt. Zahlen Sie die Erstattung aus und erfassen Sie, wie Sie gezahlt haben. Wenn Sie sie aufteilen, erfassen Sie jeden Teil einzeln.
+ledger-owes-transfer = Wir kündigen dem Kunden eine Überweisung an.
+ledger-sync-text = Fehlt eine Zahlung, Erstattung oder Rückbuchung?
 ledger-sync-button = Mit dem Anbieter abgleichen
 ledger-reverse = Transaktion stornieren
 ledger-reverse-text = Wir ergänzen das Journal um eine Gegenbuchung. Ist die Bestellung danach unbezahlt, behält sie ihre Plätze, aber die Tickets gelten erst nach der Zahlung wieder. Wir informieren den Kunden per E-Mail. Eine stornierte Erstattung wird wieder fällig.

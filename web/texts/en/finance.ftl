@@ -26,6 +26,8 @@ finance-refunded = Refunded
 finance-withdrawn = Chargebacks
 finance-net = Net
 finance-sums-hint = Chargebacks also include refunds made directly with your payment provider, and aren’t in the sales reports. Amounts are before provider fees.
+finance-export-headings = In the exports, these sums are headed Paid, Refunded, Taken back and Balance.
+finance-written-off = { $amount } was written off. A write-off moves no money, so it is in none of these sums.
 finance-xlsx = Export Excel
 finance-csv = Export CSV
 finance-what = Transaction
@@ -97,6 +99,18 @@ finance-file-text = This file has no reference column. Nothing was imported.
 finance-file-currency = This file has no currency column. Nothing was imported.
 finance-file-id = This file has no column with the transactions’ ids. Nothing was imported.
 finance-file-line = We couldn’t read line { $line } of this file. Nothing was imported.
+finance-file-quote = A quotation mark in line { $line } isn’t closed in that line, and swallows the lines below it. Remove it, or add the closing one. Nothing was imported.
+finance-file-truncated = This file is incomplete: it ends in line { $line }, in the middle of a statement. Please download it again. Nothing was imported.
+finance-file-xml = Line { $line } of this file isn’t valid XML. Please download it again. Nothing was imported.
+finance-file-entry-amount = The entry in line { $line } has no valid amount. Nothing was imported.
+finance-file-entry-currency = The entry in line { $line } has no valid currency. Nothing was imported.
+finance-file-entry-date = The entry in line { $line } has no valid date. Nothing was imported.
+finance-file-entry-sign = The entry in line { $line } has no valid debit or credit indicator. Nothing was imported.
+finance-file-entry-status = The entry in line { $line } has no valid status. Nothing was imported.
+finance-file-archive = This ZIP file is damaged or encrypted. Download it again, or unpack it and upload its files. Nothing was imported.
+finance-file-no-statement = This ZIP file has no CAMT or MT940 file. Unpack it, and upload each CSV file on its own. Nothing was imported.
+finance-file-payment-export = This file is an export of payments. Please upload the payout or settlement report instead. Nothing was imported.
+finance-file-net = The net amount in line { $line } isn’t the gross amount less the fee. Please export the report again with all its columns. Nothing was imported.
 finance-file-long = This file has more than { $line } lines. Please export a shorter period.
 
 ## A bank statement
@@ -183,10 +197,48 @@ statement-reversed = { $count ->
 statement-not-reversed = We couldn’t reverse the transfers for these orders. They may already have been refunded:
 statement-paid-from = Paid from:
 statement-empty = This statement has no incoming payments.
-statement-others = { $count ->
-    [one] We skipped { $count } outgoing or pending payment.
-   *[other] We skipped { $count } outgoing or pending payments.
+statement-rest = { $amount } of this transfer of { $whole } hasn’t been matched yet.
+
+## The lines of a statement or payout report
+
+file-total-lines = { $count ->
+    [one] The file has { $count } line.
+   *[other] The file has { $count } lines.
 }
+file-total-entries = { $count ->
+    [one] The file has { $count } entry.
+   *[other] The file has { $count } entries.
+}
+file-skipped-files = { $count ->
+    [one] We didn’t read { $count } file in this ZIP.
+   *[other] We didn’t read { $count } files in this ZIP.
+}
+file-skipped-csv = Upload this CSV file on its own.
+file-skipped-unsupported = This isn’t a CAMT or MT940 file.
+file-skipped-lines = { $count ->
+    [one] We skipped { $count } line that names an order or may be a payment.
+   *[other] We skipped { $count } lines that name an order or may be payments.
+}
+file-skipped-text = Skipped lines aren’t recorded. If money is missing, correct the file and upload it again.
+file-line = Line
+file-line-number = Line { $line }
+file-reason = Reason
+file-line-incoming = Incoming payment
+file-line-outgoing = Outgoing payment
+file-line-reversal = Reversal
+file-line-transaction = Transaction
+file-line-pending = Pending
+file-line-notBooked = Failed, cancelled or not booked
+file-line-unclearStatus = Unclear status
+file-line-noAmount = No amount
+file-line-noDate = No date
+file-line-textOnly = Text without a date or amount
+file-line-batchRest = Unexplained rest of a batch
+file-line-repeated = Already read from another file
+file-line-summary = Balance or total
+file-line-header = Header or above it
+file-line-continuation = Continues the line above
+file-line-blank = Empty
 
 ## A payout list
 
@@ -200,6 +252,7 @@ payout-differences = { $count ->
    *[other] { $count } transactions need review.
 }
 payout-unchanged = This comparison doesn’t change the ledger.
+payout-no-fees = This report has no column for fees or net amounts, so the fees of its payments aren’t deducted below. Export it again with all its columns.
 payout-gross = Gross
 payout-fees = Fees
 payout-net = Net
@@ -250,7 +303,12 @@ ledger-owes-undelivered = The refund through your payment provider failed or was
 ledger-failure-reason = Reason given by the provider:
 ledger-also-owed = Also due: { $amount }
 ledger-refund-currency = Currency
-ledger-sync-text = Is a refund or chargeback missing?
+ledger-paying = A payment of { $amount } is in progress
+ledger-paying-text = The customer may already have paid. Check with your payment provider before you take another payment.
+ledger-paying-other = Take another payment
+ledger-owes-mixed = The customer paid in more than one way. Pay the refund, then record how you paid it. If you split it, record each part separately.
+ledger-owes-transfer = We tell the customer to expect a bank transfer.
+ledger-sync-text = Is a payment, refund or chargeback missing?
 ledger-sync-button = Sync with provider
 ledger-reverse = Reverse a transaction
 ledger-reverse-text = We’ll add a reversal to the ledger. If that leaves the order unpaid, it keeps its seats, but its tickets are invalid until it’s paid. We’ll email the customer. A reversed refund will be due again.

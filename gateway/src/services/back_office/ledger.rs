@@ -17,7 +17,8 @@ use vestibule_engine::{
     BY_TRANSFER, BY_WRITE_OFF, Currency, GetLedger, InGroup, LedgerFilter, LedgerLine, Millis, Money, OrganisationId,
     ShowtimeId, Timestamp, TransactionKind,
 };
-use vestibule_payments::bank::payout::{self, Comparison, Row, Verdict};
+use vestibule_payments::bank::line_report::LineReport;
+use vestibule_payments::bank::payout::{self, Comparison, ParsedPayout, Row, Verdict};
 use vestibule_payments::bank::reference;
 use vestibule_web::Language;
 
@@ -67,6 +68,9 @@ pub(crate) struct PayoutReconciliation {
     rows: Vec<Row>,
     ledger: Vec<LedgerLine>,
     comparison: Comparison,
+    pub(crate) report: LineReport,
+    /// Whether the file does not give the fees of its payments.
+    pub(crate) lacks_fees: bool,
 }
 
 /// A line's payment method. Payments that predate stored transactions have none and were made by card.
@@ -111,16 +115,27 @@ fn line_totals(line: &LedgerLine) -> Totals {
     let amount = line.amount.amount;
     let zero = Totals::default();
     match line.kind {
+        // A write-off moves no money. The line that closes the debt counts nowhere.
+        _ if line.payment_method == BY_WRITE_OFF => Totals { written_off: (-amount).max(0), ..zero },
         TransactionKind::Payment => Totals { gross: amount, ..zero },
         TransactionKind::Refund => Totals { refunded: -amount, ..zero },
         TransactionKind::Dispute | TransactionKind::OutsideRefund => Totals { withdrawn: -amount, ..zero },
     }
 }
 
-/// The paid, refunded, withdrawn and net amounts.
-fn ledger_columns(totals: Totals, currency: Currency) -> [Money; 4] {
-    let Amounts { gross, refunded, withdrawn, net, .. } = totals.amounts(currency);
-    [gross, refunded, withdrawn, net]
+/// The sums of some ledger lines in one currency.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct LedgerTotals {
+    /// The received, refunded, charged back and net amounts.
+    pub(crate) columns: [Money; 4],
+    /// No part of the columns, because a write-off moves no money.
+    pub(crate) written_off: Money,
+}
+
+fn ledger_totals(totals: Totals, currency: Currency) -> LedgerTotals {
+    let Amounts { gross, refunded, withdrawn, net, .. } = Totals { written_off: 0, ..totals }.amounts(currency);
+    let written_off = Money { amount: totals.written_off, currency };
+    LedgerTotals { columns: [gross, refunded, withdrawn, net], written_off }
 }
 
 impl Ledger {
@@ -129,26 +144,25 @@ impl Ledger {
         LedgerSelection { from: Some(self.from), to: Some(self.to), zone: Some(self.zone.clone()), method: None }
     }
 
-    /// The paid, refunded, withdrawn and net amounts by currency and payment method. The method `None` is the total
-    /// across all methods.
-    pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), [Money; 4]> {
+    /// The sums by currency and payment method. The method `None` is the total across all methods.
+    pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), LedgerTotals> {
         let mut sums = BTreeMap::<_, Totals>::new();
         for line in &self.lines {
             for method in [None, Some(ledger_line_method(line))] {
                 *sums.entry((line.amount.currency, method)).or_default() += line_totals(line);
             }
         }
-        sums.into_iter().map(|(key, totals)| (key, ledger_columns(totals, key.0))).collect()
+        sums.into_iter().map(|(key, totals)| (key, ledger_totals(totals, key.0))).collect()
     }
 
-    /// Builds an export table with the same labels as the page.
+    /// Builds the export.
     pub(crate) fn table(&self, language: Language) -> Table {
         let zone = time_zones::named(Some(&self.zone));
         let mut words = BTreeMap::new();
         let rows = self.lines.iter().map(|line| {
             let local = time_zones::local(line.at, &zone).unwrap_or_default();
             let kind = ledger_line_kind(line);
-            let sums = ledger_columns(line_totals(line), line.amount.currency);
+            let sums = ledger_totals(line_totals(line), line.amount.currency);
             let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
             let texts = [
                 local.strftime("%H:%M:%S").to_string(),
@@ -164,9 +178,11 @@ impl Ledger {
                 line.order.to_string(),
             ];
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
-            cells.chain(sums.map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
+            let cells = cells.chain(sums.columns.map(Cell::Money)).chain(ids.map(Cell::Text));
+            cells.chain([Cell::Money(sums.written_off)]).collect()
         });
-        let columns = "day time method kind paid refunded withdrawn net currency order show reference id order-id";
+        let columns =
+            "day time method kind paid refunded withdrawn net currency order show reference id order-id written-off";
         let mut heads = headers("ledger", columns, language);
         heads[1] += &format!(" ({})", self.zone);
         Table { rows: rows.collect(), heads, language }
@@ -271,7 +287,8 @@ impl BackOfficeService {
         file: Bytes,
     ) -> Result<PayoutReconciliation, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
-        let rows = self.ctx.file_pool.run(move || payout::parse(&file)).await?.map_err(ServiceError::BadStatement)?;
+        let parsed = self.ctx.file_pool.run(move || payout::parse(&file)).await?;
+        let ParsedPayout { rows, report, lacks_fees } = parsed.map_err(ServiceError::BadStatement)?;
         let days =
             || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
@@ -281,7 +298,13 @@ impl BackOfficeService {
         ledger.retain(|line| tender_of(&line.payment_method).is_none() && line.payment_method != BY_WRITE_OFF);
         self.ctx
             .file_pool
-            .run(move || PayoutReconciliation { comparison: payout::compare(&rows, &ledger), rows, ledger })
+            .run(move || PayoutReconciliation {
+                comparison: payout::compare(&rows, &ledger),
+                rows,
+                ledger,
+                report,
+                lacks_fees,
+            })
             .await
     }
 }

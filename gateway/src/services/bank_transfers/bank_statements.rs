@@ -1,7 +1,7 @@
 //! Bank statement import. The engine stores each line's id, so importing a statement again is safe, even after a crash.
 
 use super::booking_lock::BookingLock;
-use super::line_bookings::{CONCURRENCY, Orders, import_payment_id, line_id};
+use super::line_bookings::{CONCURRENCY, Orders, additional_booking, import_payment_id, line_id};
 use super::payer_memo::payer_memo;
 use super::service::BankTransferService;
 use super::statement_matching::{Matcher, StatementDebit, StatementLine, StatementLineStatus};
@@ -12,10 +12,11 @@ use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::hex::hex;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{Currency, OrganisationId, Outcome, RecordTransfer, RequestId, Timestamp};
+use vestibule_payments::bank::line_report::LineReport;
 use vestibule_payments::bank::statement::{self, Entry, EntryKind, Mapping, ParsedStatement, Sample, StatementError};
 
 /// A statement file, parsed with a mapping.
@@ -31,8 +32,8 @@ pub(crate) struct MatchedStatement {
     /// The incoming payments, in file order.
     pub(crate) lines: Vec<StatementLine>,
     pub(crate) debits: Vec<StatementDebit>,
-    /// The number of lines that are not incoming payments, including `debits`.
-    pub(crate) others: usize,
+    /// What became of each line of the file. Its skipped lines reference only the organisation's orders.
+    pub(crate) report: LineReport,
     pub(crate) has_balance_mismatch: bool,
     zone: TimeZone,
 }
@@ -79,7 +80,9 @@ impl BankTransferService {
         let groups = self.ctx.organisation_groups(organisation).await?;
         let zone = time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref());
         let own_iban = self.get_organisation_profile(organisation, Consistency::Linearizable).await?.remove("iban");
-        let referenced = statement.entries.iter().flat_map(|entry| &entry.orders).copied();
+        let mut report = statement.report;
+        let skipped = report.skipped.iter().flat_map(|line| &line.orders);
+        let referenced = statement.entries.iter().flat_map(|entry| &entry.orders).chain(skipped).copied();
         let referenced: BTreeSet<_> = referenced.filter(|order| groups.contains(&order.group())).collect();
         let (debits, credits): (Vec<_>, Vec<_>) =
             statement.entries.into_iter().partition(|it| matches!(it.kind, EntryKind::Debit | EntryKind::Reversal));
@@ -88,8 +91,11 @@ impl BankTransferService {
         let ids: BTreeSet<_> = checksums.map(|checksum| line_id(organisation, checksum)).collect();
         let digest = hex(&digest(&ids.iter().map(String::as_bytes).collect::<Vec<_>>()));
         let mut orders = Orders::new();
-        let bookings = self.find_bookings((organisation, &groups), ids.into_iter().collect(), &mut orders).await?;
+        let mut bookings = self.find_bookings((organisation, &groups), ids.into_iter().collect(), &mut orders).await?;
         self.load_orders(organisation, referenced, &mut orders).await?;
+        for line in &mut report.skipped {
+            line.orders.retain(|order| orders.get(order).is_some_and(Option::is_some));
+        }
 
         let line = |mut entry: Entry| {
             // Some exports have the organisation's own account in a column that others use for the payer's.
@@ -109,17 +115,23 @@ impl BankTransferService {
                 status: StatementLineStatus::Unmatched,
                 orders: Vec::new(),
                 shares: Vec::new(),
+                booked: 0,
             }
         };
         let mut lines: Vec<_> = credits.into_iter().map(line).collect();
+        for line in &lines {
+            let views = line.entry.orders.iter().filter_map(|order| orders.get(order)?.as_ref());
+            for booking in views.filter_map(|view| additional_booking(&line.id, view)) {
+                bookings.entry(line.id.clone()).or_default().push(booking);
+            }
+        }
         let mut matcher = Matcher { digest, orders, bookings, zone, now: self.ctx.clock.now() };
-        let others = debits.len() + statement.skipped;
         let match_all = move || {
             matcher.match_credits(&mut lines);
             MatchedStatement {
                 debits: matcher.match_debits(&debits, &lines),
                 lines,
-                others,
+                report,
                 has_balance_mismatch: statement.has_balance_mismatch,
                 zone: matcher.zone,
             }
@@ -137,8 +149,20 @@ impl BankTransferService {
         let lock = self.lock_bookings(organisation).await?;
         let book = async {
             let statement = self.match_statement(caller, statement).await?;
-            let lines = stream::iter(statement.lines).map(|line| self.book_line(lock, line, &statement.zone));
-            let lines = lines.buffered(CONCURRENCY).try_collect().await?;
+            // The engine takes the first equal line for a manual transfer, so the lines that are one go first.
+            let (known, new): (Vec<_>, Vec<_>) = statement
+                .lines
+                .into_iter()
+                .enumerate()
+                .partition(|(_, line)| line.status == StatementLineStatus::AlreadyRecorded);
+            let mut booked = BTreeMap::new();
+            for lines in [known, new] {
+                let (indexes, lines): (Vec<usize>, Vec<StatementLine>) = lines.into_iter().unzip();
+                let lines = stream::iter(lines).map(|line| self.book_line(lock, line, &statement.zone));
+                let lines: Vec<_> = lines.buffered(CONCURRENCY).try_collect().await?;
+                booked.extend(indexes.into_iter().zip(lines));
+            }
+            let lines = booked.into_values().collect();
             tracing::info!(event = "statement_imported", %organisation, by = %caller.user, "bank statement imported");
             Ok(MatchedStatement { lines, ..statement })
         };

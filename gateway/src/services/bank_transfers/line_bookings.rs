@@ -2,6 +2,9 @@
 //!
 //! A transfer's reference is the id of its line. If a line pays several orders, the further transfers have the
 //! references `{id}.2`, `{id}.3` and so on, because a group returns only one transaction per reference.
+//!
+//! The engine takes a line for a manually recorded transfer of the same amount. A line that staff book in addition to
+//! such a transfer therefore gets no reference. It is found by its payment id, in the order that the line references.
 
 use super::service::BankTransferService;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -11,8 +14,8 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::hex::hex;
 use vestibule_engine::{
-    GetReferenced, GroupId, InGroup, Money, MoneyView, OrderId, OrganisationId, PaymentHistory, PaymentId,
-    REFERENCES_MAX,
+    BY_TRANSFER, GetReferenced, GroupId, InGroup, Money, MoneyView, OrderId, OrganisationId, PaymentHistory, PaymentId,
+    REFERENCES_MAX, Transaction, TransactionKind, TransactionState,
 };
 
 /// How many groups or orders are read, or lines booked, concurrently.
@@ -43,11 +46,80 @@ pub(crate) fn split_id(line: &str, amount: Money) -> String {
     format!("{line}_{}", amount.amount)
 }
 
-/// Splits a line id or a [`split_id`] into the line id and the amount.
-fn parse_line_id(text: &str) -> Option<(&str, Option<i64>)> {
-    let (id, rest) = text.split_at_checked(LINE_PREFIX.len() + 32)?;
-    let total = if rest.is_empty() { None } else { Some(rest.strip_prefix('_')?.parse().ok()?) };
-    id.strip_prefix(LINE_PREFIX)?.bytes().all(|byte| byte.is_ascii_hexdigit()).then_some((id, total))
+/// A [`split_id`] for the rest of a line, of which `booked` is booked already.
+pub(super) fn rest_id(line: &str, amount: Money, booked: i64) -> String {
+    format!("{}_after_{booked}", split_id(line, amount))
+}
+
+/// A [`split_id`] for a line that is a further payment of `order`, although that has an equal one.
+pub(super) fn additional_id(line: &str, amount: Money, order: OrderId) -> String {
+    format!("{}_for_{order}", split_id(line, amount))
+}
+
+/// The parts of a line id, a [`split_id`], a [`rest_id`] or an [`additional_id`].
+#[derive(Default)]
+struct Claim<'a> {
+    line: &'a str,
+    total: Option<i64>,
+    booked_before: Option<i64>,
+    additional_for: Option<OrderId>,
+}
+
+impl<'a> Claim<'a> {
+    fn parse(text: &'a str) -> Option<Self> {
+        let (line, rest) = text.split_at_checked(LINE_PREFIX.len() + 32)?;
+        if !line.strip_prefix(LINE_PREFIX)?.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+            return None;
+        }
+        let mut claim = Self { line, ..Self::default() };
+        if rest.is_empty() {
+            return Some(claim);
+        }
+        let mut parts = rest.strip_prefix('_')?.splitn(3, '_');
+        claim.total = Some(parts.next()?.parse().ok()?);
+        match parts.next() {
+            None => {}
+            Some("after") => claim.booked_before = Some(parts.next()?.parse().ok()?),
+            Some("for") => claim.additional_for = Some(parts.next()?.parse().ok()?),
+            Some(_) => return None,
+        }
+        Some(claim)
+    }
+}
+
+/// Whether a transaction is a bank transfer that was received and not reversed.
+pub(super) fn is_transfer(it: &Transaction) -> bool {
+    it.kind == TransactionKind::Payment && it.payment_method == BY_TRANSFER && it.state == TransactionState::Done
+}
+
+/// Whether the engine would take a line with this amount for this transaction.
+pub(super) fn is_manual_transfer_of(it: &Transaction, amount: Money) -> bool {
+    is_transfer(it) && it.reference.is_empty() && it.amount == amount
+}
+
+/// The id under which a line is booked in addition to an equal manual transfer. It changes with each reversal.
+fn additional_payment_id(order: OrderId, line: &str, history: &PaymentHistory) -> PaymentId {
+    let mut reversals = 0;
+    loop {
+        let id = payment_id(order, &format!("{line} additional {reversals}"));
+        if !history.get(id).is_some_and(Transaction::is_reversed) {
+            return id;
+        }
+        reversals += 1;
+    }
+}
+
+/// The transfer that was booked from a line in addition to an equal manual transfer of this order.
+pub(super) fn additional_booking(line: &str, view: &MoneyView) -> Option<Booking> {
+    let order = view.order.order;
+    let transfer = view.payment_history.get(additional_payment_id(order, line, &view.payment_history))?;
+    Some(Booking {
+        order,
+        payment: transfer.id,
+        reference: line.to_owned(),
+        amount: transfer.amount,
+        is_reversed: false,
+    })
 }
 
 fn share_reference(line: &str, number: usize) -> String {
@@ -152,12 +224,24 @@ impl BankTransferService {
         amount: Money,
     ) -> Result<(String, PaymentId), ServiceError> {
         let refused = |reason: &str| out_of_bounds("lineId", reason);
-        let (line, total) = parse_line_id(line).ok_or_else(|| refused("expected the id of a bank statement line"))?;
+        let Claim { line, total, booked_before, additional_for } =
+            Claim::parse(line).ok_or_else(|| refused("expected the id of a bank statement line"))?;
         let groups = self.ctx.organisation_groups(organisation).await?;
         let found = self.find_bookings((organisation, &groups), vec![line.to_owned()], &mut Orders::new()).await?;
         let bookings = found.into_values().next().unwrap_or_default();
         let booked = booked_amount(&bookings);
-        let reference = match (bookings.iter().find(|it| it.order == order && !it.is_reversed), total) {
+        let view = self.payments.get_order_transactions(order).await?;
+        let history = &view.payment_history;
+        let is_additional = additional_for == Some(order)
+            && booked == 0
+            && total == Some(amount.amount)
+            && history.transactions.iter().any(|it| is_manual_transfer_of(it, amount));
+        if is_additional || additional_booking(line, &view).is_some() {
+            return Ok((String::new(), additional_payment_id(order, line, history)));
+        }
+        // Unless something was booked since the rest was listed, a booking for the same order is not a repetition.
+        let is_repeated = |it: &&Booking| it.order == order && !it.is_reversed && booked_before != Some(booked);
+        let reference = match (bookings.iter().rfind(is_repeated), total) {
             (Some(repeated), _) => repeated.reference.clone(),
             (None, None) if booked > 0 => {
                 return Err(refused("this line was booked for another order: send its splitId to split it"));
@@ -172,8 +256,7 @@ impl BankTransferService {
                 .next()
                 .ok_or_else(|| refused(&format!("a line can pay at most {SHARES_MAX} orders")))?,
         };
-        let history = self.payments.get_order_transactions(order).await?.payment_history;
-        let payment = line_payment_id(order, &reference, &history);
+        let payment = line_payment_id(order, &reference, history);
         Ok((reference, payment))
     }
 }

@@ -1,6 +1,9 @@
 //! Decides what each line of a statement would book. This changes nothing, so a preview and an import share it.
 
-use super::line_bookings::{Booking, Orders, booked_amount, free_references, import_payment_id};
+use super::line_bookings::{
+    Booking, Orders, additional_id, booked_amount, free_references, import_payment_id, is_manual_transfer_of,
+    is_transfer, rest_id, split_id,
+};
 use crate::common::time_zones;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -8,7 +11,7 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    BY_TRANSFER, Money, MoneyView, OrderId, OrderState, OrderView, PaymentId, Timestamp, Transaction, TransactionKind,
+    Money, MoneyView, OrderId, OrderState, OrderView, PaymentId, Timestamp, Transaction, TransactionKind,
     TransactionState,
 };
 use vestibule_payments::bank::statement::{Entry, EntryKind};
@@ -25,7 +28,7 @@ const BACKDATED_DAYS_MAX: i32 = 30;
 pub(crate) enum StatementLineStatus {
     /// The line was not booked, and staff must decide.
     NeedsReview(ReviewReason),
-    /// The line references no order of the organisation.
+    /// The line references no order of the organisation, or only a part of it was booked.
     Unmatched,
     /// The order still awaits the balance.
     PartiallyPaid,
@@ -68,6 +71,34 @@ pub(crate) struct StatementLine {
     pub(crate) shares: Vec<Share>,
     /// The transfers that earlier attempts to import this statement booked from the line.
     pub(crate) earlier: Vec<Booking>,
+    /// The amount that was booked from the line before this import.
+    pub(super) booked: i64,
+}
+
+/// The part of a line that staff can still match.
+pub(crate) struct Unbooked {
+    pub(crate) amount: Money,
+    /// The line id under which staff book it.
+    pub(crate) id: String,
+}
+
+impl StatementLine {
+    /// `None` if the line is booked in full, or will be.
+    pub(crate) fn unbooked(&self) -> Option<Unbooked> {
+        let whole = self.entry.amount;
+        let booked = self.shares.iter().fold(self.booked, |sum, share| sum.saturating_add(share.amount.amount));
+        let id = match (self.status, &self.orders[..]) {
+            (StatementLineStatus::Unmatched | StatementLineStatus::NeedsReview(_), _) if booked > 0 => {
+                rest_id(&self.id, whole, booked)
+            }
+            (StatementLineStatus::NeedsReview(ReviewReason::Duplicate), &[order]) => {
+                additional_id(&self.id, whole, order)
+            }
+            (StatementLineStatus::Unmatched | StatementLineStatus::NeedsReview(_), _) => split_id(&self.id, whole),
+            _ => return None,
+        };
+        Some(Unbooked { amount: Money { amount: whole.amount.saturating_sub(booked), ..whole }, id })
+    }
 }
 
 /// The part of a line that pays one order.
@@ -153,10 +184,7 @@ pub(crate) fn outstanding_amount(order: &OrderView) -> i64 {
 }
 
 fn transfers(view: &MoneyView) -> impl Iterator<Item = &Transaction> {
-    let all = view.payment_history.transactions.iter();
-    all.filter(|it| {
-        it.kind == TransactionKind::Payment && it.payment_method == BY_TRANSFER && it.state == TransactionState::Done
-    })
+    view.payment_history.transactions.iter().filter(|it| is_transfer(it))
 }
 
 /// Matches lines to a copy of their orders, which it updates as the engine would.
@@ -173,7 +201,7 @@ pub(super) struct Matcher {
 impl Matcher {
     /// Sets the status, orders and shares of every line.
     pub(super) fn match_credits(&mut self, lines: &mut [StatementLine]) {
-        let file: BTreeSet<String> = self.bookings.values().flatten().map(|it| it.reference.clone()).collect();
+        let file: BTreeSet<PaymentId> = self.bookings.values().flatten().map(|it| it.payment).collect();
         // Two passes: a possible duplicate is cleared once another line matches the manually confirmed transfer.
         for status in [StatementLineStatus::Unmatched, StatementLineStatus::NeedsReview(ReviewReason::Duplicate)] {
             for line in lines.iter_mut().filter(|line| line.status == status) {
@@ -189,7 +217,7 @@ impl Matcher {
     fn match_credit(
         &mut self,
         line: &mut StatementLine,
-        file: &BTreeSet<String>,
+        file: &BTreeSet<PaymentId>,
     ) -> Result<StatementLineStatus, ReviewReason> {
         let entry = &line.entry;
         let bookings = self.bookings.get(&line.id).cloned().unwrap_or_default();
@@ -197,10 +225,14 @@ impl Matcher {
         let mut views: Vec<_> = entry.orders.iter().filter_map(|&order| self.view(order)).collect();
         line.orders = views.iter().map(|view| view.order.order).collect();
         views.retain(|view| !booked.contains(&view.order.order));
-        let rest = entry.amount.amount - booked_amount(&bookings);
+        line.booked = booked_amount(&bookings);
+        let rest = entry.amount.amount - line.booked;
         if !booked.is_empty() && (rest <= 0 || views.is_empty() || entry.orders.len() == 1) {
             line.orders = booked;
-            return Ok(StatementLineStatus::AlreadyRecorded);
+            let has_rest = rest > 0
+                && entry.kind != EntryKind::ReversedCredit
+                && bookings.iter().all(|it| it.is_reversed || it.amount.currency == entry.amount.currency);
+            return Ok(if has_rest { StatementLineStatus::Unmatched } else { StatementLineStatus::AlreadyRecorded });
         }
         let is_other_currency = views.iter().any(|view| view.order.total.currency != entry.amount.currency);
         match entry.kind {
@@ -240,7 +272,7 @@ impl Matcher {
         {
             return Err(ReviewReason::Duplicate);
         }
-        let status = shares.iter().filter_map(|share| self.apply(share)).min();
+        let status = shares.iter().filter_map(|share| self.apply(share, entry.day, file)).min();
         line.shares = shares;
         Ok(status.unwrap_or(StatementLineStatus::Unmatched))
     }
@@ -259,29 +291,46 @@ impl Matcher {
         }
     }
 
-    /// Whether a line may duplicate a transfer recorded manually or from another export. `file` has the references of
-    /// the transfers that were booked from this statement's lines.
-    fn is_possible_duplicate(&self, view: &MoneyView, amount: Money, day: Date, file: &BTreeSet<String>) -> bool {
+    /// Whether a line may duplicate a transfer recorded manually or from another export. `file` has the transfers that
+    /// were booked from this statement's lines.
+    fn is_possible_duplicate(&self, view: &MoneyView, amount: Money, day: Date, file: &BTreeSet<PaymentId>) -> bool {
         let (by_hand, by_line): (Vec<_>, Vec<_>) = transfers(view).partition(|it| it.reference.is_empty());
-        // The engine itself matches a line to a manually confirmed transfer of exactly the same amount.
-        if !by_hand.is_empty() {
-            return by_hand.iter().all(|it| it.amount != amount);
+        // The engine takes a line for any manual transfer of the same amount, so it gets only lines that are one.
+        if by_hand.iter().any(|it| it.amount == amount || !file.contains(&it.id)) {
+            return self.find_manual_transfer(view, amount, day, file).is_none();
         }
         let near = day.saturating_sub(DUPLICATE_DAYS.days())..=day.saturating_add(DUPLICATE_DAYS.days());
         let is_near = |at: Timestamp| near.contains(&time_zones::day(at, &self.zone));
         // The currency is not compared, because the other export may have been read in a wrong one.
         let is_same = |it: &&Transaction| it.amount.amount == amount.amount && it.moved_at.is_some_and(is_near);
-        by_line.into_iter().filter(is_same).any(|it| !file.contains(&it.reference))
+        by_line.into_iter().filter(is_same).any(|it| !file.contains(&it.id))
+    }
+
+    /// The index of the transaction in which staff recorded a line's money by hand.
+    ///
+    /// Staff see the money after the bank has booked it, so a later line may be another instalment. A much earlier line
+    /// may be one too, unless the order awaits nothing more.
+    fn find_manual_transfer(
+        &self,
+        view: &MoneyView,
+        amount: Money,
+        day: Date,
+        file: &BTreeSet<PaymentId>,
+    ) -> Option<usize> {
+        let last =
+            if outstanding_amount(&view.order) > 0 { day.saturating_add(DUPLICATE_DAYS.days()) } else { Date::MAX };
+        let fits = |at: Timestamp| (day..=last).contains(&time_zones::day(at, &self.zone));
+        let is_same = |it: &Transaction| {
+            is_manual_transfer_of(it, amount) && !file.contains(&it.id) && it.moved_at.is_some_and(fits)
+        };
+        view.payment_history.transactions.iter().position(is_same)
     }
 
     /// Predicts the result of a transfer. An expired order is assumed to get its seats back.
-    fn apply(&mut self, share: &Share) -> Option<StatementLineStatus> {
+    fn apply(&mut self, share: &Share, day: Date, file: &BTreeSet<PaymentId>) -> Option<StatementLineStatus> {
+        let manual = self.find_manual_transfer(self.view(share.order)?, share.amount, day, file);
         let MoneyView { order, payment_history, .. } = self.orders.get_mut(&share.order)?.as_mut()?;
-        let is_confirmed = |it: &Transaction| {
-            (it.kind, it.state, &*it.payment_method) == (TransactionKind::Payment, TransactionState::Done, BY_TRANSFER)
-                && (it.amount, &*it.reference) == (share.amount, "")
-        };
-        if let Some(at) = payment_history.transactions.iter().position(is_confirmed) {
+        if let Some(at) = manual {
             payment_history.transactions.remove(at);
             return Some(StatementLineStatus::AlreadyRecorded);
         }

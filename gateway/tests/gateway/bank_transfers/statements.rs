@@ -246,3 +246,125 @@ async fn undo_covers_every_attempt_of_an_interrupted_import() {
         assert_eq!([state(&shop, &ann).await, state(&shop, &bob).await], ["pendingPayment"; 2], "after {commands}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn every_line_is_counted_and_skipped_ones_name_their_orders() {
+    let (shop, [(_, first), (bob, second)]) = shop().await;
+    let file = format!("{HEAD}20.11.2026;Ann;{first};50\n\n20.11.2026;<b>Bob;{second};\n20.11.2026;Cy;Rent;-9\n");
+    let imported = import(&shop, "?dryRun=true", &file).await;
+    let text = format!("2026-11-20 <b>Bob {second}");
+    let skipped = json!({"file": null, "line": 4, "reason": "noAmount", "text": text, "orderIds": [bob.id]});
+    let counts = json!({"header": 1, "incoming": 1, "blank": 1, "noAmount": 1, "outgoing": 1});
+    assert_eq!(
+        imported["lines"],
+        json!({
+            "unit": "lines", "total": 5, "counts": counts, "skipped": [skipped], "moreSkipped": 0, "skippedFiles": [],
+        })
+    );
+    assert_eq!(imported["others"], 1);
+
+    let mut staff = preview(&shop, &file).await;
+    assert_text(&staff.page, "&lt;b&gt;Bob");
+    let page = staff.submit(PAGE, &[("action", "book")]).await;
+    for words in ["The file has 5 lines.", "Line 4", "No amount: 1.", &format!("/organiser/orders/{}", bob.id)] {
+        assert_text(page, words);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn list_of_skipped_lines_is_bounded_and_starts_with_orders() {
+    let (shop, [(_, reference), _]) = shop().await;
+    let file = format!("{HEAD}{}20.11.2026;Ann;{reference};\n", "20.11.2026;Bob;Rent;\n".repeat(310));
+    let report = import(&shop, "?dryRun=true", &file).await["lines"].take();
+    assert_eq!([&report["skipped"][0]["line"], &report["moreSkipped"]], [312, 11]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn page_names_the_cause_of_a_refusal() {
+    let (shop, _) = shop().await;
+    let quote = format!("{HEAD}20.11.2026;\"Ann;a;5\n20.11.2026;Bob;b;5\n");
+    for (what, file, words) in [
+        ("statement", &*quote, "A quotation mark in line 2"),
+        ("statement", "<Document><BkToCstmrStmt>\n<Stmt>", "incomplete: it ends in line 2"),
+        ("payout", "id,currency,gross,fee,net\nch_1,eur,50.00,1.00,48.00", "The net amount in line 2"),
+        ("payout", "type,id,currency,gross\ncharge,ch_1,eur,50.00", "no column for fees"),
+    ] {
+        assert_text(&crate::payments::payment_pages::upload(&shop, what, file).await, words);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn rest_of_a_partly_matched_line_is_offered_again() {
+    let (shop, [(ann, _), (bob, _)]) = shop().await;
+    let file = format!("{HEAD}20.11.2026;Ann;Tickets;100\n");
+    let line = import(&shop, "", &file).await["items"][0].take();
+    shop.book(&ann, "transfers", json!({"amount": eur(5_000), "lineId": line["splitId"]})).await.expect(StatusCode::OK);
+    assert_eq!(
+        lines(&import(&shop, "", &file).await["items"], &["/result", "/unbookedAmount/amount"]),
+        ["unknown 5000"]
+    );
+
+    let mut staff = preview(&shop, &file).await;
+    assert_text(staff.submit(PAGE, &[("action", "book")]).await, "€50 of this transfer of €100");
+    staff.submit("/organiser/money/lines", &[("order-0", &bob.id)]).await;
+    assert_text(staff.submit("/organiser/money/lines", &[("order-0", &bob.id)]).await, "recorded 1 transfer");
+    assert_eq!(shop.transaction_summary(&bob).await, "payment done 5000");
+    assert_eq!(results(&shop, "", &file).await, ["bookedBefore null"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn rest_of_a_line_pays_the_same_order_once() {
+    let (shop, [(ann, _), (bob, _)]) = shop().await;
+    let file = format!("{HEAD}20.11.2026;Ann;Tickets;50\n");
+    for _ in 0..2 {
+        let line = import(&shop, "", &file).await["items"][0].take();
+        let half = json!({"amount": eur(2_500), "lineId": line["unbookedId"]});
+        for _ in 0..2 {
+            shop.book(&ann, "transfers", half.clone()).await.expect(StatusCode::OK);
+        }
+        let too_much = json!({"amount": eur(2_501), "lineId": line["unbookedId"]});
+        shop.book(&bob, "transfers", too_much).await.expect_problem(422, "out_of_bounds");
+    }
+    assert_eq!(shop.get_order(&ann).await["captured"], eur(5_000));
+    assert_eq!(results(&shop, "", &file).await, ["bookedBefore null"]);
+}
+
+/// Records half of an order's price by hand, as received on 14 November.
+async fn record_first_instalment(shop: &Shop, order: &Order) {
+    shop.book(order, "transfers", json!({"amount": eur(2_500), "day": "2026-11-14"})).await.expect(StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn second_equal_instalment_is_offered_as_a_possible_duplicate() {
+    let (shop, [(order, reference), _]) = shop().await;
+    record_first_instalment(&shop, &order).await;
+    let file = format!("{HEAD}20.11.2026;Ann;{reference};25\n");
+    let mut staff = preview(&shop, &file).await;
+    assert_text(staff.submit(PAGE, &[("action", "book")]).await, "Possible duplicate");
+    staff.submit("/organiser/money/lines", &[("order-0", &order.id)]).await;
+    assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order.id)]).await, "recorded 1 transfer");
+    assert_eq!(state(&shop, &order).await, "completed");
+    assert_eq!(results(&shop, "", &file).await, ["bookedBefore null"]);
+
+    // After an undo, the line is offered again, and neither a repeated request nor a full statement books it twice.
+    assert_text(staff.submit("/organiser/money/undo", &[]).await, "reversed 1 transfer");
+    let line = import(&shop, "", &file).await["items"][0].take();
+    assert_eq!(line["reason"], "duplicate");
+    for id in ["unbookedId", "unbookedId", "lineId"] {
+        let again = json!({"amount": eur(2_500), "lineId": line[id]});
+        assert_eq!(shop.book(&order, "transfers", again).await.expect(StatusCode::OK)["state"], "completed");
+    }
+    let both = format!("{file}14.11.2026;Ann;{reference};25\n");
+    assert_eq!(results(&shop, "", &both).await, ["bookedBefore null"; 2]);
+    assert_eq!(shop.read("/ledger?from=2026-11-01").await["sums"][0]["net"], eur(5_000));
+}
+
+#[tokio::test(start_paused = true)]
+async fn statement_with_both_instalments_books_the_one_that_staff_did_not_record() {
+    let (shop, [(order, reference), _]) = shop().await;
+    record_first_instalment(&shop, &order).await;
+    let file = format!("{HEAD}20.11.2026;Ann;{reference};25\n14.11.2026;Ann;{reference};25\n");
+    for query in ["?dryRun=true", ""] {
+        assert_eq!(results(&shop, query, &file).await, ["paid null", "bookedBefore null"]);
+    }
+}

@@ -25,8 +25,8 @@ use http::StatusCode;
 use std::collections::BTreeSet;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{BY_TRANSFER, LedgerLine};
-use vestibule_payments::bank::statement::{BadFile, Expected, LINES_MAX, StatementError};
+use vestibule_engine::{BY_TRANSFER, BY_WRITE_OFF, LedgerLine};
+use vestibule_payments::bank::statement::{BadFile, EntryPart, Expected, LINES_MAX, StatementError};
 use vestibule_web::PageView;
 use vestibule_web::views::{
     LedgerPart, LedgerSumRow, ListErrorView, MoneyPage, MoneyRow, OwingRow, ProviderAccount, ShortfallRow,
@@ -98,7 +98,10 @@ pub(super) async fn render_upload_error(
 ) -> Result<Response, Problem> {
     let ServiceError::BadStatement(error) = error else { return Err(error.into()) };
     let mut list_error = None;
-    if let StatementError::Cell { line, column, cell, expected, .. } = &error {
+    let is_net = matches!(error, StatementError::Cell { expected: Expected::PayoutNet, .. });
+    if let StatementError::Cell { line, column, cell, expected, .. } = &error
+        && !is_net
+    {
         let reason = match expected {
             Expected::EndOfLine => "extra-cell",
             Expected::PayoutCurrency => "currency",
@@ -106,13 +109,26 @@ pub(super) async fn render_upload_error(
         };
         list_error = Some(list_error_view(ListError::new(*line as u64, Some(*column), cell, reason)));
     }
+    let file = if let StatementError::InArchive { name, .. } = &error { Some(name.clone()) } else { None };
     let (why, line) = match BadFile::from(error) {
         BadFile::Format => ("format", 0),
         BadFile::Column(name) => (name, 0),
+        BadFile::Line(line) if is_net => ("net", line),
         BadFile::Line(line) => ("line", line),
         BadFile::TooLong => ("long", LINES_MAX),
+        BadFile::Quote(quote) => ("quote", quote.line),
+        BadFile::Truncated(line) => ("truncated", line),
+        BadFile::Xml(line) => ("xml", line),
+        BadFile::Entry(line, EntryPart::Amount) => ("entry-amount", line),
+        BadFile::Entry(line, EntryPart::Currency) => ("entry-currency", line),
+        BadFile::Entry(line, EntryPart::Date) => ("entry-date", line),
+        BadFile::Entry(line, EntryPart::Sign) => ("entry-sign", line),
+        BadFile::Entry(line, EntryPart::Status) => ("entry-status", line),
+        BadFile::Archive => ("archive", 0),
+        BadFile::NoStatement => ("no-statement", 0),
+        BadFile::PaymentExport => ("payment-export", 0),
     };
-    let unreadable = Some(Unreadable { of, why: why.to_owned(), line: line as u64 });
+    let unreadable = Some(Unreadable { of, why: why.to_owned(), line: line as u64, file });
     render_ledger(caller, visit, Extras { unreadable, list_error, ..Extras::default() }).await
 }
 
@@ -237,13 +253,16 @@ fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> 
         order: order_id_and_number(line.order),
         reference: ledger_line_reference(line),
     };
-    let sums = sums
-        .into_iter()
-        .map(|((_, method), sums)| LedgerSumRow { method: method.map(str::to_owned), amounts: sums.map(money) });
+    let written_off = sums.iter().filter(|((_, method), sums)| method.is_none() && sums.written_off.amount != 0);
+    let written_off = written_off.map(|(_, sums)| money(sums.written_off)).collect();
+    let sums = sums.into_iter().filter(|((_, method), _)| *method != Some(BY_WRITE_OFF)).map(|((_, method), sums)| {
+        LedgerSumRow { method: method.map(str::to_owned), amounts: sums.columns.map(money) }
+    });
     LedgerPart {
         zone: ledger.zone.clone(),
         query: query.finish(),
         sums: sums.collect(),
+        written_off,
         methods,
         rows: ledger.lines.iter().rev().take(ROWS_MAX).map(row).collect(),
         count: ledger.lines.len() as u64,

@@ -1,6 +1,7 @@
 //! Reconciles a payment provider's payout report with the ledger.
 
 use super::ledger::{render_finance_page, render_upload_error};
+use super::statement::line_report_view;
 use crate::http::problem::Problem;
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::shared::form::Form;
@@ -45,5 +46,7 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
     let more = rows.len().saturating_sub(ROWS_MAX) as u64;
     rows.truncate(ROWS_MAX);
     let sums = payout.sums().into_iter().map(|sums| sums.map(money)).collect();
-    render_finance_page(caller, visit, StatusCode::OK, PayoutPage { sums, differences, rows, more }).await
+    let report = line_report_view(&payout.report);
+    let page = PayoutPage { sums, differences, rows, more, lacks_fees: payout.lacks_fees, report };
+    render_finance_page(caller, visit, StatusCode::OK, page).await
 }

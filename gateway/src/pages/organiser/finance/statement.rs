@@ -22,8 +22,12 @@ use flate2::read::{ZlibDecoder, ZlibEncoder};
 use http::StatusCode;
 use std::io::Read;
 use vestibule_engine::Currency;
+use vestibule_payments::bank::line_report::{LineReport, SkippedFile, SkippedLine};
 use vestibule_payments::bank::statement::{BadFile, Expected, StatementError};
-use vestibule_web::views::{StatementPage, StatementPreview, StatementQuestion, StatementRow};
+use vestibule_web::views::{
+    LineReportView, ResultCount, SkippedFileRow, SkippedLineRow, StatementPage, StatementPreview, StatementQuestion,
+    StatementRow,
+};
 
 /// `POST /organiser/money/statement`: an upload, a changed mapping, or the confirmation.
 ///
@@ -126,7 +130,8 @@ async fn render(
         let reason = line.status.reason();
         let result = if reason.is_some() { "doubtful" } else { line.status.as_str() };
         let review = if let StatementLineStatus::NeedsReview(review) = line.status { Some(review) } else { None };
-        let mut row = Line::new(&line.id, &line.entry, review).row(result, None);
+        let (id, amount) = line.unbooked().map_or((String::new(), line.entry.amount), |it| (it.id, it.amount));
+        let mut row = Line::new(&id, &line.entry, amount, review).row(result, None);
         // A wrong currency is corrected in the mapping, not by naming an order.
         if preview.is_some() || review == Some(ReviewReason::Currency) {
             row.carried.clear();
@@ -143,7 +148,7 @@ async fn render(
     }
     statement.debits.sort_by_key(|debit| !matches!(debit.status, DebitStatus::Reversible(_)));
     let debits = statement.debits.iter().take(ROWS_MAX).map(|debit| {
-        let row = Line::new("", &debit.entry, None).row(debit.status.as_str(), Some(debit.order));
+        let row = Line::new("", &debit.entry, debit.entry.amount, None).row(debit.status.as_str(), Some(debit.order));
         match debit.status {
             DebitStatus::Reversible(payment) => StatementRow { carried: entry_id(debit.order, payment), ..row },
             _ => row,
@@ -152,10 +157,32 @@ async fn render(
     let debits: Vec<_> = debits.collect();
     results.page = StatementPage {
         preview,
-        others: statement.others.saturating_sub(debits.len()) as u64,
+        report: Some(line_report_view(&statement.report)),
+        more_debits: (statement.debits.len() - debits.len()) as u64,
         debits,
         has_balance_mismatch: statement.has_balance_mismatch,
         ..results.page
     };
     results.render(caller, visit).await
+}
+
+pub(super) fn line_report_view(report: &LineReport) -> LineReportView {
+    let line_row = |line: &SkippedLine| SkippedLineRow {
+        file: line.file.clone(),
+        line: line.line as u64,
+        reason: line.kind.as_str(),
+        text: line.text.clone(),
+        orders: line.orders.iter().copied().map(order_id_and_number).collect(),
+    };
+    let file_row = |file: &SkippedFile| SkippedFileRow { name: file.name.clone(), is_csv: file.is_csv };
+    let counts = report.counts.iter().map(|(kind, &count)| ResultCount { result: kind.as_str(), count: count as u64 });
+    let skipped: Vec<_> = report.listed().into_iter().map(line_row).collect();
+    LineReportView {
+        is_table: report.is_table,
+        total: report.total as u64,
+        counts: counts.collect(),
+        more: (report.skipped.len() - skipped.len()) as u64,
+        skipped,
+        skipped_files: report.skipped_files.iter().map(file_row).collect(),
+    }
 }

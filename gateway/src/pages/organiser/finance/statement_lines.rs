@@ -12,7 +12,7 @@ use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::Visit;
 use crate::services::{
     AppState, ManualTransaction, ReviewReason, SHARES_MAX, StatementLineStatus, outstanding_amount, parse_order_id,
-    payer_memo, split_id,
+    payer_memo,
 };
 use crate::tokens::Caller;
 use axum::extract::Request;
@@ -39,9 +39,13 @@ const CONCURRENCY: usize = 16;
 /// orders anyway.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Line {
+    /// The id under which `amount` is booked.
     id: String,
     day: String,
     amount: Money,
+    /// The whole amount of a line of which `amount` is the rest.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    whole: Option<Money>,
     /// Whether the file named no currency.
     assumed: bool,
     payer: String,
@@ -69,12 +73,13 @@ fn order_number_in(text: &str) -> Option<&str> {
 }
 
 impl Line {
-    pub(super) fn new(id: &str, entry: &Entry, review: Option<ReviewReason>) -> Self {
+    pub(super) fn new(id: &str, entry: &Entry, amount: Money, review: Option<ReviewReason>) -> Self {
         let cut = |text: &str, max| text.chars().take(max).collect::<String>();
         Self {
             id: id.to_owned(),
             day: entry.day.to_string(),
-            amount: entry.amount,
+            amount,
+            whole: Some(entry.amount).filter(|&whole| whole != amount),
             assumed: entry.is_currency_assumed,
             payer: cut(&entry.payer, PAYER_LEN_MAX),
             iban: entry.iban.clone(),
@@ -89,6 +94,7 @@ impl Line {
         StatementRow {
             day: moment(self.day.parse().ok().and_then(noon).unwrap_or_default(), None),
             amount: money(self.amount),
+            whole: if is_open { self.whole.map(money) } else { None },
             payer: self.payer.clone(),
             text: self.text.clone(),
             result,
@@ -205,10 +211,9 @@ async fn book(
     let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(None));
     let day = line.day.parse().ok().filter(|day| *day < today);
     let transfer = ManualTransaction { amount, day, note: payer_memo(&line.payer, line.iban.as_deref()) };
-    let id = split_id(&line.id, line.amount);
     let key = form.key.step(&format!("{} {order}", line.id));
     let written =
-        with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (transfer.clone(), Some(&id)), &key));
+        with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (transfer.clone(), Some(&line.id)), &key));
     let after = written.await?.value.order;
     let mut status = StatementLineStatus::AlreadyRecorded;
     if (after.captured, &after.foreign) != (before.order.captured, &before.order.foreign) {
