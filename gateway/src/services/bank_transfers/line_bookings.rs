@@ -228,7 +228,11 @@ impl BankTransferService {
             Claim::parse(line).ok_or_else(|| refused("expected the id of a bank statement line"))?;
         let groups = self.ctx.organisation_groups(organisation).await?;
         let found = self.find_bookings((organisation, &groups), vec![line.to_owned()], &mut Orders::new()).await?;
-        let bookings = found.into_values().next().unwrap_or_default();
+        let mut bookings = found.into_values().next().unwrap_or_default();
+        if let Some(other) = additional_for.filter(|other| *other != order) {
+            let (_, view) = self.load_order(organisation, other).await?;
+            bookings.extend(view.and_then(|view| additional_booking(line, &view)));
+        }
         let booked = booked_amount(&bookings);
         let view = self.payments.get_order_transactions(order).await?;
         let history = &view.payment_history;

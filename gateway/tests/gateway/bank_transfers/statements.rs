@@ -360,6 +360,16 @@ async fn second_equal_instalment_is_offered_as_a_possible_duplicate() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn line_that_was_booked_as_a_second_instalment_pays_no_other_order() {
+    let (shop, [(ann, reference), (bob, _)]) = shop().await;
+    record_first_instalment(&shop, &ann).await;
+    let line = import(&shop, "", &format!("{HEAD}20.11.2026;Ann;{reference};25\n")).await["items"][0].take();
+    let booking = json!({"amount": eur(2_500), "lineId": line["unbookedId"]});
+    shop.book(&ann, "transfers", booking.clone()).await.expect(StatusCode::OK);
+    shop.book(&bob, "transfers", booking).await.expect_problem(422, "out_of_bounds");
+}
+
+#[tokio::test(start_paused = true)]
 async fn statement_with_both_instalments_books_the_one_that_staff_did_not_record() {
     let (shop, [(order, reference), _]) = shop().await;
     record_first_instalment(&shop, &order).await;
