@@ -68,8 +68,11 @@ impl RawRecord<'_> {
     /// Whether its lines would be rows of the table without the quotation marks. This is the only sign of two stray
     /// marks that happen to be valid CSV, such as ditto marks.
     fn looks_like_rows(&self) -> bool {
-        let widths =
-            || self.text.lines().filter(|line| !line.is_empty()).map(|line| line.split(self.delimiter).count());
+        // A comma before a space is punctuation, as in an address, unless the file separates its cells in that way.
+        let is_spaced = self.text.split_once(self.delimiter).is_some_and(|(_, rest)| rest.starts_with(' '));
+        let width =
+            |line: &str| 1 + line.split(self.delimiter).skip(1).filter(|it| is_spaced || !it.starts_with(' ')).count();
+        let widths = || self.text.lines().filter(|line| !line.is_empty()).map(width);
         let fits = |width: usize| widths().filter(|other| *other == width).count() * 3 > widths().count() * 2;
         self.widths.into_iter().any(|width| width > 1 && fits(width))
     }
@@ -84,5 +87,17 @@ fn closing_quote(text: &str) -> Option<usize> {
             return Some(at);
         }
         from = at + 2;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn address_of_two_lines_is_no_pair_of_rows() {
+        let check = |text| RawRecord { text, line: 2, delimiter: ',', widths: [2, 2] }.check_quotes();
+        assert_eq!(check("SPRING-70,\"2 Main Street\nLondon, UK\""), Ok(()));
+        assert_eq!(check("SPRING-70,\"\nSPRING-71,\""), Err(StrayQuote { line: 2, closed_in: Some(3) }));
     }
 }

@@ -24,7 +24,7 @@ pub(super) enum StatusColumn {
     Date,
     /// Any remark by the bank.
     Remark,
-    /// The payer's own text.
+    /// The payer's own text, which the bank's status may precede.
     Text,
 }
 
@@ -42,7 +42,10 @@ pub(super) fn reason_to_skip(cell: &str, column: StatusColumn) -> Option<LineKin
         StatusColumn::Status => by_word().or_else(by_part),
         StatusColumn::Date => by_word(),
         StatusColumn::Remark => by_word().map(|_| LineKind::UnclearStatus),
-        StatusColumn::Text => None,
+        StatusColumn::Text => {
+            let mut beginnings = (1..=2).filter_map(|count| words.get(..count));
+            beginnings.find_map(|it| status(&it.concat())).map(|_| LineKind::UnclearStatus)
+        }
     })
 }
 

@@ -46,13 +46,20 @@ fn rows_above_the_header_are_listed() {
 
 #[test]
 fn payers_words_are_no_status() {
-    for info in ["Ann Example Offenbach", "Rechnung offen", "returned tickets"] {
+    for info in ["Ann Example Offenbach", "Rechnung offen", "tickets returned"] {
         assert_eq!(kinds(&format!("Date,Info,Amount\n2.1.27,{info} <1><2>,50\n")), ["Credit 5000 1"], "{info}");
     }
     let file = |info: &str| format!("Date,Text,Amount,Info\n2.1.27,<1><2>,50,{info}\n");
     assert_eq!(kinds(&file("Filiale Offenbach")), ["Credit 5000 1"]);
     assert_eq!(listed(&file("Vorgemerkter Umsatz")), ["2 pending 1"]);
     assert_eq!(listed(&file("Rechnung offen")), ["2 unclearStatus 1"]);
+}
+
+#[test]
+fn status_before_the_payers_words_is_listed() {
+    for info in ["Umsatz vorgemerkt", "Pending authorisation", "Storniert durch Bank", "Nicht gebucht:"] {
+        assert_eq!(listed(&format!("Date,Info,Amount\n2.1.27,{info} <1><2>,50\n")), ["2 unclearStatus 1"], "{info}");
+    }
 }
 
 #[test]
