@@ -35,7 +35,10 @@ impl Differences {
     pub(crate) fn warnings(&self, counts: &LineCounts) -> Vec<String> {
         let too_wide = format!("only the first {COLUMNS_MAX} columns are read, but these lines have more");
         let all = [
-            ("these lines are hidden or filtered out, and are not read", counts.skipped.get(&SkipReason::Hidden)),
+            (
+                "the lines with these numbers are hidden or filtered out, and are not read",
+                counts.skipped.get(&SkipReason::Hidden),
+            ),
             ("a number format shows another value than the one that is read, in these lines", Some(&self.formatted)),
             ("struck-out text is read like any other, in these lines", Some(&self.struck_out)),
             (&too_wide, Some(&self.too_wide)),

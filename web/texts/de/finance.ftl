@@ -219,7 +219,7 @@ file-skipped-lines = { $count ->
     [one] Wir haben { $count } Zeile übersprungen, die eine Bestellung nennt oder eine Zahlung sein kann.
    *[other] Wir haben { $count } Zeilen übersprungen, die eine Bestellung nennen oder Zahlungen sein können.
 }
-file-skipped-text = Übersprungene Zeilen werden nicht erfasst. Fehlt Geld, korrigieren Sie die Datei und laden Sie sie erneut hoch.
+file-skipped-text = Übersprungene Zeilen werden nicht erfasst. Fehlt Geld, korrigieren Sie die Datei, oder exportieren Sie sie erneut, sobald die Bank die Zahlung gebucht hat.
 file-line = Zeile
 file-line-number = Zeile { $line }
 file-reason = Grund

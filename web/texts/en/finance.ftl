@@ -219,7 +219,7 @@ file-skipped-lines = { $count ->
     [one] We skipped { $count } line that names an order or may be a payment.
    *[other] We skipped { $count } lines that name an order or may be payments.
 }
-file-skipped-text = Skipped lines aren’t recorded. If money is missing, correct the file and upload it again.
+file-skipped-text = Skipped lines aren’t recorded. If money is missing, correct the file, or export it again once the bank has booked the payment.
 file-line = Line
 file-line-number = Line { $line }
 file-reason = Reason

@@ -221,7 +221,9 @@ impl Matcher {
     ) -> Result<StatementLineStatus, ReviewReason> {
         let entry = &line.entry;
         let bookings = self.bookings.get(&line.id).cloned().unwrap_or_default();
-        let booked: Vec<_> = bookings.iter().filter(|it| !it.is_reversed).map(|it| it.order).collect();
+        let mut booked: Vec<_> = bookings.iter().filter(|it| !it.is_reversed).map(|it| it.order).collect();
+        let mut listed = BTreeSet::new();
+        booked.retain(|&order| listed.insert(order));
         let mut views: Vec<_> = entry.orders.iter().filter_map(|&order| self.view(order)).collect();
         line.orders = views.iter().map(|view| view.order.order).collect();
         views.retain(|view| !booked.contains(&view.order.order));

@@ -84,7 +84,7 @@ fn hidden_rows_give_no_seats_but_still_name_their_section() {
         Seat list
         Stalls | A | 1=Front
         Circle | K | 2=Back
-        warning the file: these lines are hidden or filtered out, and are not read: 3, 5
+        warning the file: the lines with these numbers are hidden or filtered out, and are not read: 3, 5
     "#]]
     .assert_eq(&transcript(&read(&file)));
     assert!(summary(&file).contains("5 lines: 2 read, 3 skipped, 0 refused\n  header: 1\n  hidden: 3, 5"));
