@@ -29,8 +29,6 @@ use vestibule_notifications::{
 const LOG_LEN: usize = 100;
 /// How often a request polls for the result of a test webhook.
 const TEST_POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// The length from which the audit log takes a segment of a URL's path for a token.
-const TOKEN_LEN_MIN: usize = 16;
 
 /// A partial update of an endpoint. `None` fields are unchanged.
 #[derive(Debug, Clone, Default)]
@@ -90,12 +88,11 @@ fn describe_flow(values: &mut AuditValues, flow: &WebhookFlow) {
     values.add("connections", max_connections);
 }
 
-/// A URL without the parts in which receivers put tokens: the credentials, the query and long segments of the path.
+/// A URL without the parts in which receivers put tokens: the credentials, the path and the query.
 fn masked_url(url: &str) -> String {
     let Ok(url) = url::Url::parse(url) else { return MASK.to_owned() };
-    let path: Vec<&str> = url.path().split('/').map(|it| if it.len() < TOKEN_LEN_MIN { it } else { MASK }).collect();
-    let query = url.query().map(|_| format!("?{MASK}")).unwrap_or_default();
-    format!("{}{}{query}", url.origin().ascii_serialization(), path.join("/"))
+    let rest = if url.path() == "/" && url.query().is_none() { "" } else { MASK };
+    format!("{}/{rest}", url.origin().ascii_serialization())
 }
 
 /// A non-zero short form of a request id, stored in an endpoint to detect retries.

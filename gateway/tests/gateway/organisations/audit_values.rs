@@ -196,7 +196,7 @@ async fn sample(it: &Performance, path: &str) -> Option<(String, Value, &'static
             (
                 Null,
                 json!({"url": "https://shop.example/new/0123456789abcdef", "events": ["orders.*"], "enabled": false}),
-                "url|https://shop.example/old?***|https://shop.example/new/***; events|*|orders.*; enabled|on|off",
+                "url|https://shop.example/***|https://shop.example/***; events|*|orders.*; enabled|on|off",
             )
         }
         _ => return None,
