@@ -573,6 +573,8 @@ impl Cluster {
         );
         let body = if body.is_null() { String::new() } else { body.to_string() };
         let answer = eventually("the cluster answers", || {
+            // A gateway that has just been started may not listen yet.
+            TcpStream::connect(self.http_address()).ok()?;
             Some(http_request(self.http_address(), &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
         });
         assert!(answer.starts_with("HTTP/1.1 20"), "{method} {path}: {answer}");
