@@ -214,6 +214,12 @@ pub struct Rules {
     pub pins_replacements: bool,
     /// A running promo code that gets an end in the past is remembered as ended, so that a copy of the sale does not revive it.
     pub keeps_ended_promo_codes: bool,
+    /// An unconfirmed account can ask for another address. Its first address then gets no more links.
+    pub corrects_unconfirmed_addresses: bool,
+    /// A request for a magic link to an unconfirmed address repeats the confirmation email.
+    pub repeats_confirmations: bool,
+    /// Registrations and changes of address have their own email quota, apart from magic links and password resets.
+    pub separates_email_quotas: bool,
 }
 
 impl Rules {
@@ -308,6 +314,9 @@ impl Rules {
             keeps_past_phases: is_seventh,
             pins_replacements: is_seventh,
             keeps_ended_promo_codes: is_seventh,
+            corrects_unconfirmed_addresses: is_seventh,
+            repeats_confirmations: is_seventh,
+            separates_email_quotas: is_seventh,
         }
     }
 

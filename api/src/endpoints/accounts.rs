@@ -118,6 +118,8 @@ endpoints!(
         .errors(&[Code::SignInAgain, Code::WrongRole]);
 
     /// Emails a confirmation link to a new address.
+    ///
+    /// An unconfirmed account can correct its address this way. The links sent to its first address stop working.
     pub static WANT_ADDRESS: Endpoint<(), AddressInput, ()> = Endpoint::post("/api/v1/account/email")
         .for_owner()
         .takes(|| json!({"email": EMAIL}))

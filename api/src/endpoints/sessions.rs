@@ -72,6 +72,8 @@ endpoints!(
         .returns_empty(204, "The session has ended");
 
     /// Emails a magic link or a password reset link.
+    ///
+    /// An address that is not confirmed yet gets its confirmation email again instead of a magic link.
     pub static ASK_FOR_LINK: Endpoint<(), MailInput, ()> = Endpoint::post("/api/v1/auth/mail")
         .for_anybody()
         .takes(|| json!({"email": EMAIL, "purpose": "signIn"}))
@@ -100,6 +102,8 @@ endpoints!(
         ]);
 
     /// Confirms a new account's email address.
+    ///
+    /// It also confirms a change of address, so that this works on a device that is not signed in.
     pub static CONFIRM_ADDRESS: Endpoint<(), ConfirmInput, ()> = Endpoint::post("/api/v1/auth/confirm")
         .for_anybody()
         .takes(|| json!({"token": TOKEN}))

@@ -12,7 +12,9 @@ use crate::protocol::validation::{check_capacity, check_email};
 use crate::row::{CorruptRow, Row, RowWriter, join_u128, row_value, split_u128};
 use crate::storage::schema::{KeyPrefix, Stored};
 use crate::storage::stored_map::StoredMap;
-use crate::{Denial, Event, Millis, OrganisationId, Outcome, Refusal, RelayJob, Rules, Timestamp, UserId, codec};
+use crate::{
+    Denial, Event, Millis, OrganisationId, Outcome, Refusal, RelayJob, Rules, Timestamp, UserId, codec, fingerprint,
+};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,6 +38,17 @@ fn mail_event((user, mail): (UserId, AccountMail)) -> Event {
 
 fn notice_event(notice: AccountNotice) -> Event {
     Event::AccountNotified { notice: Box::new(notice) }
+}
+
+/// The answer to a request for a link to an address that nobody has confirmed. It is never a magic link, which would
+/// open an account whose password an attacker may have chosen.
+fn newcomer_mail(purpose: Purpose, key: AddressKey, rules: Rules) -> Option<AccountMail> {
+    match purpose {
+        Purpose::Reset if rules.repeats_confirmations => Some(AccountMail::LinkTo(Purpose::Reset, key)),
+        Purpose::Reset => Some(AccountMail::Link(Purpose::Reset)),
+        Purpose::SignIn if rules.repeats_confirmations => Some(AccountMail::LinkTo(Purpose::Confirm, key)),
+        Purpose::SignIn | Purpose::Confirm | Purpose::Move | Purpose::Grant => None,
+    }
 }
 
 /// A record that can expire.
@@ -142,10 +155,10 @@ impl AccountStore {
         rules: Rules,
     ) -> Option<Result<(Outcome, Mail), Refusal>> {
         let result = match command {
-            IdentityCommand::Register(args) => self.register(args, now).map(|mail| (Outcome::Done, mail)),
+            IdentityCommand::Register(args) => self.register(args, now, rules).map(|mail| (Outcome::Done, mail)),
             IdentityCommand::Change(user, change) => self.change(*user, change, now, rules),
             IdentityCommand::Notify(key, notice) => self.notify(*key, notice, now).map(|mail| (Outcome::Done, mail)),
-            IdentityCommand::Address(key, step) => self.apply_address_step(*key, step, now),
+            IdentityCommand::Address(key, step) => self.apply_address_step(*key, step, now, rules),
             _ => return None,
         };
         if result.is_ok() {
@@ -155,7 +168,7 @@ impl AccountStore {
         Some(result)
     }
 
-    fn register(&mut self, args: &Registration, now: Timestamp) -> Result<Mail, Refusal> {
+    fn register(&mut self, args: &Registration, now: Timestamp, rules: Rules) -> Result<Mail, Refusal> {
         check_preferences(&args.wishes)?;
         args.user.home().ok_or_else(|| Refusal::out_of_bounds("user", "it is not the id of an account"))?;
         let (key, email, password, logins) = match &args.origin {
@@ -188,29 +201,46 @@ impl AccountStore {
             return if is_repeated { Ok(None) } else { Err(Refusal::AlreadyExists) };
         }
         let mut address = self.address(key, now);
-        let mut mail = None;
         match account.ends_at() {
-            Some(end) => {
-                address.newcomer = Some((args.user, end));
-                let wanted = address.owner.map(|(owner, _)| (owner, AccountMail::Known));
-                mail = address
-                    .take_email_quota(now)
-                    .then(|| wanted.unwrap_or((args.user, AccountMail::Link(Purpose::Confirm))));
-            }
+            Some(end) => address.newcomer = Some((args.user, end)),
             None => address.claim(args.user, now)?,
         }
         check_capacity("accounts", self.accounts.rows.len(), ACCOUNTS_MAX)?;
 
+        let mut mail = None;
+        if account.ends_at().is_some() && self.take_confirmation_quota(key, &mut address, now, rules).is_ok() {
+            let wanted = address.owner.map(|(owner, _)| (owner, AccountMail::Known));
+            mail = Some(wanted.unwrap_or((args.user, AccountMail::Link(Purpose::Confirm))));
+        }
         self.accounts.put(args.user.0, Some(&account));
         self.addresses.put(key.0, Some(&address));
         Ok(mail.map(mail_event))
+    }
+
+    /// Counts an email that an account asks for in order to get the address. Anybody can cause these, so they do not use
+    /// up the quota of the links with which the address's owner signs in. The second quota is the record of a derived key.
+    fn take_confirmation_quota(
+        &mut self,
+        key: AddressKey,
+        address: &mut AddressRecord,
+        now: Timestamp,
+        rules: Rules,
+    ) -> Result<(), Denial> {
+        if !rules.separates_email_quotas {
+            return address.take_email_quota(now);
+        }
+        let quota_key = AddressKey(fingerprint(&[b"confirmations", &key.0.to_be_bytes()]));
+        let mut quota = self.address(quota_key, now);
+        quota.take_email_quota(now)?;
+        self.addresses.put(quota_key.0, Some(&quota));
+        Ok(())
     }
 
     fn notify(&mut self, key: AddressKey, notice: &AccountNotice, now: Timestamp) -> Result<Mail, Refusal> {
         notice.check()?;
         if let AccountNotice::TicketLinks(_, tickets) = notice {
             let mut address = self.address(key, now);
-            address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
+            address.take_email_quota(now)?;
             self.addresses.put(key.0, Some(&address));
             if tickets.is_empty() {
                 return Ok(None);
@@ -234,7 +264,7 @@ impl AccountStore {
         let mut account = self.account(user, now).ok_or(Refusal::NoSuchUser)?;
         let was_confirmed = account.is_confirmed;
         let confirmed_before = account.confirmed().map(str::to_owned);
-        let (outcome, mail) = account.change(change, now)?;
+        let (outcome, mail) = account.change(change, now, rules)?;
         // An account and its registration address have the same home group.
         if !was_confirmed
             && matches!(change, AccountChange::Confirm(_) | AccountChange::Reset(..))
@@ -267,6 +297,7 @@ impl AccountStore {
         key: AddressKey,
         step: &AddressStep,
         now: Timestamp,
+        rules: Rules,
     ) -> Result<(Outcome, Mail), Refusal> {
         let mut address = self.address(key, now);
         let mut outcome = Outcome::Done;
@@ -278,17 +309,21 @@ impl AccountStore {
             }
             AddressStep::Passed => address.tries = AttemptThrottle::default(),
             AddressStep::Mail(purpose) => {
-                // An unconfirmed account gets only reset links: a magic link would open an account whose password an
-                // attacker may have chosen.
-                let newcomer = if purpose == Purpose::Reset { address.newcomer } else { None };
-                let user = address.owner.or(newcomer).map(|(user, _)| user);
-                address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
-                mail = user.map(|user| (user, AccountMail::Link(purpose)));
+                address.take_email_quota(now)?;
+                mail = match (address.owner, address.newcomer) {
+                    (Some((owner, _)), _) => Some((owner, AccountMail::Link(purpose))),
+                    (None, Some((newcomer, _))) => newcomer_mail(purpose, key, rules).map(|mail| (newcomer, mail)),
+                    (None, None) => None,
+                };
             }
             AddressStep::MailFor(user, purpose) => {
-                address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
+                self.take_confirmation_quota(key, &mut address, now, rules)?;
                 mail = Some(match address.owner {
                     Some((owner, _)) if owner != user => (owner, AccountMail::Known),
+                    _ if purpose == Purpose::Move && rules.repeats_confirmations => {
+                        address.newcomer.get_or_insert((user, now + ACCOUNT_SESSION_TTL));
+                        (user, AccountMail::LinkTo(purpose, key))
+                    }
                     _ => (user, AccountMail::Link(purpose)),
                 });
             }
@@ -318,9 +353,10 @@ impl AddressRecord {
         Ok(())
     }
 
-    /// Counts an email against the rate limit. Returns whether it may be sent.
-    fn take_email_quota(&mut self, now: Timestamp) -> bool {
-        consume_quota(self.mails_whole_at, now, MAILS_PER_HOUR).map(|whole_at| self.mails_whole_at = whole_at).is_ok()
+    /// Counts an email against the rate limit.
+    fn take_email_quota(&mut self, now: Timestamp) -> Result<(), Denial> {
+        self.mails_whole_at = consume_quota(self.mails_whole_at, now, MAILS_PER_HOUR)?;
+        Ok(())
     }
 }
 

@@ -9,7 +9,7 @@
 use crate::identity::*;
 use crate::protocol::identity::account_details::CREDENTIAL_ID_LEN_MAX;
 use crate::protocol::validation::{check_capacity, check_email, check_text};
-use crate::{Denial, Fingerprint, Millis, Outcome, Refusal, Timestamp};
+use crate::{Denial, Fingerprint, Millis, Outcome, Refusal, Rules, Timestamp};
 
 const SESSIONS_MAX: usize = 20;
 const LINKS_MAX: usize = 8;
@@ -68,6 +68,7 @@ impl Account {
         &mut self,
         change: &AccountChange,
         now: Timestamp,
+        rules: Rules,
     ) -> Result<(Outcome, Option<AccountMail>), Refusal> {
         self.sessions.retain(|session| now < session.ends_at());
         self.links.retain(|link| now < link.ends_at);
@@ -104,9 +105,15 @@ impl Account {
                 mail = self.set_password(password, Some(*kept));
             }
             AccountChange::WantAddress(email) => {
-                self.require_verified()?;
+                if !rules.corrects_unconfirmed_addresses {
+                    self.require_verified()?;
+                }
                 self.new_email = Some(check_email(email).map(|()| email.clone())?);
                 self.links.retain(|link| link.purpose != Purpose::Move);
+                // A mistyped address may be a stranger's, who must not take the account over with a reset link.
+                if self.corrected_email().is_some() {
+                    self.links.clear();
+                }
             }
             AccountChange::TakeAddress(email, claimed_at, link) => {
                 check_claim(*claimed_at, now)?;
@@ -257,6 +264,7 @@ impl Account {
     ) -> Result<(), Refusal> {
         let (minutes, address) = match purpose {
             Purpose::Confirm if self.is_confirmed => (24 * 60, None),
+            Purpose::Confirm | Purpose::Reset if self.corrected_email().is_some() => (0, None),
             Purpose::Confirm => (24 * 60, self.email.as_deref()),
             Purpose::SignIn => (10, self.confirmed()),
             Purpose::Reset => (30, self.email.as_deref()),

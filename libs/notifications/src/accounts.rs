@@ -53,19 +53,32 @@ impl Composer {
         let Some((home, account)) = user.home().zip(account) else { return Ok(None) };
         let email = account.email.as_deref();
         let confirmed = account.confirmed();
+        let new_email = account.new_email.as_deref();
+        let mail = match *mail {
+            AccountMail::LinkTo(_, key) if new_email.map(AddressKey::of_mail) == Some(key) => {
+                &AccountMail::LinkTo(Purpose::Move, key)
+            }
+            _ => mail,
+        };
         let (name, path, to) = match mail {
-            AccountMail::Link(Purpose::Confirm) => ("confirm", "confirm", email.filter(|_| !account.is_confirmed)),
-            AccountMail::Link(Purpose::SignIn) => ("sign-in", "link", confirmed),
-            AccountMail::Link(Purpose::Reset) => ("reset", "reset", email),
-            AccountMail::Link(Purpose::Move) => ("move", "move", account.new_email.as_deref()),
-            AccountMail::Link(Purpose::Grant) => return Ok(None),
+            AccountMail::Link(purpose) | AccountMail::LinkTo(purpose, _) => match purpose {
+                Purpose::Confirm if account.is_confirmed => return Ok(None),
+                Purpose::Confirm => ("confirm", "confirm", email),
+                Purpose::SignIn => ("sign-in", "link", confirmed),
+                Purpose::Reset => ("reset", "reset", email),
+                Purpose::Move => ("move", "move", new_email),
+                Purpose::Grant => return Ok(None),
+            },
             AccountMail::Known => ("known", "sign-in", confirmed),
             AccountMail::Moved(old) => ("left", "sign-in", Some(old.as_str()).filter(|old| Some(*old) != email)),
             AccountMail::Changed => ("changed", "reset", confirmed),
         };
         let Some(to) = to else { return Ok(None) };
+        if matches!(*mail, AccountMail::LinkTo(_, key) if key != AddressKey::of_mail(to)) {
+            return Ok(None);
+        }
         let mut path = format!("/account/{path}");
-        if let &AccountMail::Link(purpose) = mail {
+        if let AccountMail::Link(purpose) | AccountMail::LinkTo(purpose, _) = *mail {
             let (token, secret) = self.generate_token(&user.0.to_be_bytes());
             let change =
                 IdentityCommand::Change(user, AccountChange::PutLink(purpose, secret, AddressKey::of_mail(to)));

@@ -325,3 +325,67 @@ fn patches_to_different_preferences_both_hold() {
     assert!(matches!(patch(PreferenceValue::Language(LanguageCode(*b"D1"))), Err(Refusal::OutOfBounds { .. })));
     assert_eq!(bench.account().unwrap().wishes, AccountPreferences { name: "Anne".into(), messages: true, ..read });
 }
+
+impl Harness<Shard> {
+    /// A shard at this level, on which account 1 has just registered.
+    fn registered_at(level: Level) -> Self {
+        let mut bench = Self::of(HOME);
+        bench.submit(ShardCommand::RaiseLevel(RaiseLevel { to: level, history: 1 })).unwrap();
+        bench.submit_identity(IdentityCommand::Register(registration(1, ANN))).unwrap();
+        bench
+    }
+}
+
+#[test]
+fn magic_link_request_repeats_the_confirmation_of_an_unconfirmed_account() {
+    let again = (account_id(1), AccountMail::LinkTo(Purpose::Confirm, AddressKey::of_mail(ANN)));
+    for (level, mails) in [(6, vec![]), (7, vec![again])] {
+        let mut bench = Harness::registered_at(level);
+        assert_eq!(bench.step(AddressStep::Mail(Purpose::SignIn)), DONE);
+        assert_eq!(bench.queued_emails()[1..], mails);
+        assert_eq!(bench.link(1, Purpose::SignIn, 7), denied(Denial::OtherAddress));
+    }
+}
+
+#[test]
+fn correcting_an_unconfirmed_address_shuts_out_the_mistyped_one() {
+    let right = "ann.right@example.org";
+    assert!(Harness::registered_at(6).change(WantAddress(right.into())).is_err());
+    let mut bench = Harness::registered_at(7);
+    bench.link(1, Purpose::Reset, 8).and(bench.link(1, Purpose::Confirm, 9)).unwrap();
+    assert_eq!(bench.change(WantAddress(right.into())), DONE);
+    assert_eq!([bench.change(Reset(8, password(2))), bench.change(Confirm(9))], [NO_LINK, NO_LINK]);
+    for purpose in [Purpose::Reset, Purpose::Confirm, Purpose::SignIn] {
+        assert_eq!(bench.link(1, purpose, 8), denied(Denial::OtherAddress));
+    }
+    bench.move_to(right);
+    let account = bench.account().unwrap();
+    assert_eq!((account.confirmed(), account.ends_at()), (Some(right), None));
+    assert_eq!(bench.queued_emails().len(), 1, "the mistyped address is not told");
+    assert_eq!(bench.details(), AccountDetails::default(), "the mistyped address's tickets are not the account's");
+}
+
+#[test]
+fn other_accounts_cannot_use_up_the_owners_links_or_flood_the_address() {
+    for (level, links) in [(6, 0), (7, 3)] {
+        let mut bench = Harness::registered_at(level);
+        bench.link(1, Purpose::Confirm, 7).and(bench.change(Confirm(7))).unwrap();
+        for number in 2..10 {
+            assert_eq!(bench.submit_identity(IdentityCommand::Register(registration(number, ANN))), DONE);
+            _ = bench.step(AddressStep::MailFor(account_id(number), Purpose::Move));
+            _ = bench.step(AddressStep::MailFor(account_id(number), Purpose::Confirm));
+        }
+        assert_eq!(bench.queued_emails().len(), 3);
+        let sent = (0..10).filter(|_| bench.step(AddressStep::Mail(Purpose::SignIn)).is_ok()).count();
+        assert_eq!((sent, bench.queued_emails().len()), (links, 3 + links));
+    }
+}
+
+#[test]
+fn change_of_address_does_not_displace_an_unconfirmed_account() {
+    let mut bench = Harness::registered_at(7);
+    bench.step(AddressStep::MailFor(account_id(2), Purpose::Move)).unwrap();
+    bench.step(AddressStep::Mail(Purpose::Reset)).unwrap();
+    let mail = |number, purpose| (account_id(number), AccountMail::LinkTo(purpose, AddressKey::of_mail(ANN)));
+    assert_eq!(bench.queued_emails()[1..], [mail(2, Purpose::Move), mail(1, Purpose::Reset)]);
+}

@@ -66,7 +66,7 @@ let erasure = Erasure::Account(user);
             AddPasskey(passkey, 8), RemovePasskey(7), SetRecovery(vec![7]), Adopted(user), Close, SetCredentialId(vec![7]), ResetFactors,
             PatchPreferences(Patch::new(args.wishes.values())),
         ]) },
-        format_all_variants([AccountMail::Link(why), AccountMail::Known, AccountMail::Moved(text()), AccountMail::Changed]),
+        format_all_variants([AccountMail::Link(why), AccountMail::Known, AccountMail::Moved(text()), AccountMail::Changed, AccountMail::LinkTo(why, key)]),
         { use RelayJob::*; [Invitation(7), AccountMail(user, crate::AccountMail::Known)].map(|it| format!("Errand {}", value_line(it))).into() },
         { use AccountNotice::*; format_all_variants([Changed(user, SecurityChange::Password), TicketLinks(LanguageCode::USUAL, vec![]), Closed(text(), LanguageCode::USUAL, vec![]), BankAccountChanged(crate::OrganisationId(1), *b"3000"), KeysNeedReview(organisation), RoomEnded(organisation, crate::RoomId(7))]) },
         format_all_variants([TicketRef::Order(OrderId(7)), TicketRef::Transfer(OrderId(7), 8)]),

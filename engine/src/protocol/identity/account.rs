@@ -103,6 +103,11 @@ impl Account {
         if self.is_confirmed { self.email.as_deref() } else { None }
     }
 
+    /// The address that is to replace one that was never confirmed, such as a mistyped one.
+    pub fn corrected_email(&self) -> Option<&str> {
+        if self.is_confirmed || self.email.is_none() { None } else { self.new_email.as_deref() }
+    }
+
     /// All lookup keys of the account.
     pub fn keys(&self) -> impl Iterator<Item = AddressKey> {
         self.confirmed().map(AddressKey::of_mail).into_iter().chain(self.logins.iter().map(|login| login.key))
@@ -306,7 +311,8 @@ pub(crate) fn consume_quota(full_at: Timestamp, now: Timestamp, per_hour: u64) -
 pub struct AddressRecord {
     /// The account that claimed the address, and when. The account itself records whether the claim was completed.
     pub owner: Option<(UserId, Timestamp)>,
-    /// The latest unconfirmed account registered with the address, and its expiry time.
+    /// The latest unconfirmed account registered with the address, and its expiry time. If there is none, an account
+    /// that asks to change to the address takes this place.
     pub newcomer: Option<(UserId, Timestamp)>,
     /// The rate limit on password attempts. It applies even if no account has the address.
     pub tries: AttemptThrottle,
@@ -348,7 +354,8 @@ pub enum AddressStep {
     /// Emails a link to the address's account, at most three per hour. The reply does not reveal whether an account
     /// exists.
     Mail(Purpose),
-    /// Like `Mail`, but for a given account that is confirming the address or changing to it.
+    /// Like `Mail`, but for a given account that is confirming the address or changing to it. These emails share a
+    /// second quota with registrations.
     MailFor(UserId, Purpose),
     /// Reserves the address for this account. Returns [`Stored`](crate::Outcome::Stored) with the time of the claim.
     Claim(UserId),
@@ -457,6 +464,10 @@ pub enum AccountMail {
     Moved(String),
     /// The password or a second factor has changed.
     Changed,
+    /// Like `Link`, but only to the address with this key, whose quota has paid for the email. An account can ask for
+    /// another address before the email is composed. If the account is changing to this address, the link confirms
+    /// that change, whatever its purpose. Emitted from level 7 on.
+    LinkTo(Purpose, AddressKey),
 }
 
 /// A hash of an order's email address, ignoring ASCII case. Unlike [`AddressKey`], it distinguishes `ann+a@` from
