@@ -33,7 +33,11 @@ fn cluster_scales_out_during_a_sale() {
     }
     let advice = cluster.ctl(&["status"]).output().expect("the binary runs").stdout;
     let advice = String::from_utf8_lossy(&advice);
-    assert!(advice.contains("more nodes (6) than groups (2)") && advice.contains("no group uses node 6"), "{advice}");
+    assert!(
+        advice.contains("2 of the 3 groups, too few to keep all 6 nodes busy")
+            && advice.contains("no group uses node 6"),
+        "{advice}"
+    );
     assert_eq!(run_ctl(&cluster, &["groups", "12"])["count"], 12);
     gaps.push(("more nodes and groups", crowd.take_longest_wait()));
 

@@ -11,7 +11,7 @@ use vestibule_proto::v1::Move;
 /// A recommendation for operators. Its `Display` text says what to change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Advice {
-    /// There are more active nodes than shard groups, so some nodes have no group to lead.
+    /// There are more active nodes than shard groups, so some nodes lead no sale. The metadata group holds none.
     TooFewGroups {
         /// Active nodes.
         nodes: usize,
@@ -36,8 +36,9 @@ impl fmt::Display for Advice {
         match self {
             Self::TooFewGroups { nodes, groups } => write!(
                 out,
-                "there are more nodes ({nodes}) than groups ({groups}), so not every node can lead one: `vestibule ctl groups \
-                 {}` makes more",
+                "sales run in {groups} of the {} groups, too few to keep all {nodes} nodes busy: `vestibule ctl groups {}` \
+                 makes more",
+                groups + 1,
                 (2 * nodes).max(64)
             ),
             Self::Unused(node) => {
@@ -115,6 +116,12 @@ mod tests {
             silence: None,
         };
         overview.advice()
+    }
+
+    #[test]
+    fn too_few_groups_counts_the_metadata_group_like_the_status_does() {
+        let text = advice(&["", "", ""], 2)[0].to_string();
+        assert!(text.starts_with("sales run in 2 of the 3 groups, too few to keep all 3 nodes busy:"), "{text}");
     }
 
     #[test]
