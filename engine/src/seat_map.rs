@@ -2,6 +2,11 @@
 //!
 //! A [`SeatMap`] is plain data that travels in the log. For frequent look-ups build a [`SeatIndex`] of it once.
 
+mod encoding;
+mod shapes;
+
+pub use shapes::{CORNERS_MAX, Polygon, Shapes};
+
 use crate::{LEVEL_MAX, Needs, Rules};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -28,7 +33,7 @@ pub struct CategoryId(pub u16);
 ///   categories.
 /// - Positions are within [`POSITION_MAX`].
 /// - Texts contain no invisible characters.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SeatMap {
     /// The plan's name.
     pub name: String,
@@ -38,6 +43,8 @@ pub struct SeatMap {
     pub sections: Vec<Section>,
     /// General-admission areas, indexed by [`AreaId`].
     pub areas: Vec<Area>,
+    /// The outlines of the stage and the areas.
+    pub shapes: Shapes,
 }
 
 /// A price category.
@@ -331,7 +338,7 @@ impl SeatMap {
         sections: Vec<Section>,
         areas: Vec<Area>,
     ) -> Result<Self, SeatMapError> {
-        let map = Self { name, categories, sections, areas };
+        let map = Self { name, categories, sections, areas, shapes: Shapes::default() };
         map.check()?;
         Ok(map)
     }
@@ -366,6 +373,7 @@ impl SeatMap {
             row.row.name.is_empty() || row.row.seats.iter().any(|seat| seat.flags & SEAT_BLOCKED != 0)
         };
         match self.areas.iter().any(|area| area.capacity == 0) {
+            _ if !self.shapes.is_empty() => Needs::level(7),
             _ if self.seats().any(|it| it.flags & (SEAT_REMOVED | SEAT_ADDED) != 0) => Needs::level(5),
             true => Needs::level(3),
             false => Needs::level(if self.rows().any(needs_level_2) { 2 } else { 1 }),
@@ -399,6 +407,7 @@ impl SeatMap {
             self.check_area(area, rules)?;
         }
         check_unique("area", self.areas.iter().map(|area| area.name.as_str()))?;
+        self.check_shapes(rules.plans_have_shapes)?;
         for section in &self.sections {
             self.check_section(section, rules)?;
         }

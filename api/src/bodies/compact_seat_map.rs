@@ -3,7 +3,7 @@
 //! A column has one number per seat, in seat id order, and is delta- and run-length encoded. Seats in a row are evenly
 //! spaced and consecutively numbered, so most deltas repeat.
 
-use crate::bodies::seat_map::{MapArea, MapCategory};
+use crate::bodies::seat_map::{MapArea, MapCategory, MapPoint};
 use crate::ids::VenueId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -23,6 +23,9 @@ pub struct CompactSeatMap {
     pub plan: String,
     pub categories: Vec<MapCategory>,
     pub areas: Vec<MapArea>,
+    /// The corners of the stage, if the plan draws one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stage: Option<Vec<MapPoint>>,
     /// The total number of seats.
     pub seats: usize,
     /// Divide `x` and `y` by this to get plan units.

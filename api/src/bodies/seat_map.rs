@@ -20,6 +20,16 @@ pub struct SeatMapBody {
     pub categories: Vec<MapCategory>,
     pub sections: Vec<MapSection>,
     pub areas: Vec<MapArea>,
+    /// The corners of the stage, if the plan draws one. Otherwise the stage is in front of the topmost seats.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stage: Option<Vec<MapPoint>>,
+}
+
+/// A corner of an outline, in the seating plan's units.
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct MapPoint {
+    pub x: f64,
+    pub y: f64,
 }
 
 /// A price category.
@@ -35,6 +45,9 @@ pub struct MapArea {
     pub id: String,
     pub capacity: u32,
     pub category: Option<String>,
+    /// The corners of the area, if the plan draws it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outline: Option<Vec<MapPoint>>,
 }
 
 /// A section with its rows.

@@ -24,14 +24,12 @@ impl PartialSchema for SeatingPlan {
     fn schema() -> RefOr<Schema> {
         let category =
             object("", [("name", text("Required, and unique.")), ("color", text("A colour, as `#rrggbb`."))]);
-        let area = [("name", text("")), ("capacity", number("The places on sale.")), ("category", text(""))];
-        let area = object("", [("x-vestibule", object("Puts the area on sale. Otherwise it is a drawing.", area))]);
         let row = [("row_number", text("")), ("position", position()), ("seats", list(seat()))];
         let zone = [
             ("name", text("The section. Zones with the same name form one section.")),
             ("position", position()),
             ("rows", list(object("", row))),
-            ("areas", list(area)),
+            ("areas", list(area())),
         ];
         ObjectBuilder::new()
             .description(Some("A seating plan. Other fields of the pretix format are ignored."))
@@ -40,6 +38,28 @@ impl PartialSchema for SeatingPlan {
             .property("zones", list(object("", zone)))
             .into()
     }
+}
+
+fn area() -> RefOr<Schema> {
+    let point = || object("", [("x", number("")), ("y", number(""))]);
+    let ours = [
+        ("name", text("")),
+        ("capacity", number("The places on sale.")),
+        ("category", text("")),
+        ("stage", value([Type::Boolean, Type::Null], "Whether the drawing is the stage, whatever its label.").into()),
+    ];
+    let fields = [
+        ("shape", text("`rectangle`, `circle`, `ellipse`, `polygon` or `text`.")),
+        ("position", point()),
+        ("rotation", number("Clockwise about `position`, in degrees.")),
+        ("rectangle", object("", [("width", number("")), ("height", number(""))])),
+        ("circle", object("", [("radius", number(""))])),
+        ("ellipse", object("", [("radius", point())])),
+        ("polygon", object("", [("points", list(point()))])),
+        ("text", object("", [("text", text("The label. A drawing labelled `Stage` is the stage."))])),
+        ("x-vestibule", object("Puts the area on sale, or marks it as the stage.", ours)),
+    ];
+    object("A drawing. The seat map keeps the outlines of the stage and of areas on sale.", fields)
 }
 
 fn seat() -> RefOr<Schema> {

@@ -1,6 +1,6 @@
 //! Conversions for [`bodies::compact_seat_map`](crate::bodies::compact_seat_map).
 
-use super::seat_map::{areas, categories};
+use super::seat_map::{areas, categories, corners};
 use crate::bodies::compact_seat_map::{CompactSeatMap, CompactSection};
 use vestibule_engine::VenueRecord;
 
@@ -22,6 +22,7 @@ impl CompactSeatMap {
             plan: map.name.clone(),
             categories: categories(map),
             areas: areas(map),
+            stage: map.shapes.stage.as_ref().map(corners),
             seats: map.seat_count(),
             per_unit: THOUSANDTHS / unit,
             sections: map.sections.iter().map(section).collect(),

@@ -1,10 +1,12 @@
 //! Conversions for seat maps and the availability of their areas.
 
-use crate::bodies::seat_map::{Accessibility, MapArea, MapCategory, MapRow, MapSeat, MapSection, SeatMapBody};
+use crate::bodies::seat_map::{
+    Accessibility, MapArea, MapCategory, MapPoint, MapRow, MapSeat, MapSection, SeatMapBody,
+};
 use crate::bodies::seats::AreaStates;
 use vestibule_engine::{
-    AreaCounts, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR, Seat, SeatIndex,
-    SeatMap, SeatRow, VenueRecord,
+    AreaCounts, AreaId, Polygon, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR,
+    Seat, SeatIndex, SeatMap, SeatRow, VenueRecord,
 };
 
 const ACCESSIBILITY: [(u8, Accessibility); 4] = [
@@ -55,6 +57,7 @@ impl SeatMapBody {
                 })
                 .collect(),
             areas: areas(map),
+            stage: map.shapes.stage.as_ref().map(corners),
             categories: categories(map),
         }
     }
@@ -69,10 +72,19 @@ pub(super) fn categories(map: &SeatMap) -> Vec<MapCategory> {
 
 pub(super) fn areas(map: &SeatMap) -> Vec<MapArea> {
     let category = |id| map.category(id).map(|category| category.name.clone());
-    let areas = map.areas.iter();
+    let areas = map.areas.iter().zip((0..).map(AreaId));
     areas
-        .map(|area| MapArea { id: area.name.clone(), capacity: area.capacity, category: category(area.category) })
+        .map(|(area, id)| MapArea {
+            id: area.name.clone(),
+            capacity: area.capacity,
+            category: category(area.category),
+            outline: map.shapes.areas.get(&id).map(corners),
+        })
         .collect()
+}
+
+pub(super) fn corners(outline: &Polygon) -> Vec<MapPoint> {
+    outline.0.iter().map(|&[x, y]| MapPoint { x: f64::from(x) / 1_000.0, y: f64::from(y) / 1_000.0 }).collect()
 }
 
 impl From<&AreaCounts> for AreaStates {

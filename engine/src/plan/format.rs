@@ -1,4 +1,4 @@
-//! The JSON schema of a seating plan, limited to the fields that affect sales.
+//! The JSON schema of a seating plan, limited to the fields that the seat map keeps.
 
 use super::json::{List, Members, Part, Scalar};
 use serde::Deserialize;
@@ -63,9 +63,51 @@ pub(super) struct Seat {
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Area {
-    /// The `x-vestibule` fields. The area is on sale only if they are present.
+    /// The name of the field below that has the drawing's size.
+    pub(super) shape: Scalar,
+    pub(super) position: Part<Position>,
+    pub(super) rotation: Scalar,
+    pub(super) rectangle: Part<Rectangle>,
+    pub(super) circle: Part<Circle>,
+    pub(super) ellipse: Part<Ellipse>,
+    pub(super) polygon: Part<Corners>,
+    pub(super) text: Part<Text>,
+    /// The `x-vestibule` fields, which put the area on sale or mark it as the stage.
     #[serde(rename = "x-vestibule")]
     pub(super) ours: Part<Members>,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Rectangle {
+    pub(super) width: Scalar,
+    pub(super) height: Scalar,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Circle {
+    pub(super) radius: Scalar,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Ellipse {
+    pub(super) radius: Part<Position>,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Corners {
+    pub(super) points: List<Position>,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Text {
+    pub(super) text: Scalar,
+    pub(super) size: Scalar,
+    pub(super) position: Part<Position>,
 }
 
 #[derive(Debug, Default, Deserialize)]

@@ -1,5 +1,6 @@
 //! Imports a seating plan and reports the location of every problem.
 
+use super::drawings::{Drawings, Mark, Point, thousandths};
 use super::format::{Area as PlanArea, Category as PlanCategory, Plan, Position, Row, Seat as PlanSeat, Zone};
 use super::json::Item;
 use super::json::{List, Members, Part, Scalar};
@@ -11,7 +12,7 @@ use super::remarks::{Answers, Question};
 use super::third_party::ThirdPartyFlags;
 use crate::neighbours::sort_seats_by_position;
 use crate::seat_map::{
-    AREA_CAPACITY_MAX, AREAS_MAX, Area, CATEGORIES_MAX, Category, CategoryId, GUID_LEN_MAX, NAME_LEN_MAX,
+    AREA_CAPACITY_MAX, AREAS_MAX, Area, AreaId, CATEGORIES_MAX, Category, CategoryId, GUID_LEN_MAX, NAME_LEN_MAX,
     NUMBER_LEN_MAX, POSITION_MAX, SEAT_BLOCKED, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE,
     SEAT_WHEELCHAIR, SEATS_MAX, SECTIONS_MAX, Seat, SeatMap, SeatRow, Section, TextError, check_text, is_color,
     seat_label,
@@ -71,7 +72,7 @@ pub fn import_with_areas(json: &[u8], extra: &[ExtraArea]) -> Result<SeatMap, Pl
 pub struct ReadPlan {
     /// The seat map.
     pub map: SeatMap,
-    /// Warnings about seats that were blocked without an explicit `x-vestibule` field.
+    /// Warnings about seats that were blocked without an explicit `x-vestibule` field, and about unusable outlines.
     pub warnings: PlanProblems,
     /// Unrecognised seat remarks for the user to resolve.
     pub questions: Vec<Question>,
@@ -167,6 +168,7 @@ struct SeatMapBuilder<'a> {
     areas: Vec<Area>,
     area_names: Names,
     area_places: Vec<Location>,
+    drawings: Drawings,
     seat_count: usize,
     guids: BTreeSet<String>,
     /// Where each label was first used, as zone, row and seat.
@@ -175,9 +177,6 @@ struct SeatMapBuilder<'a> {
     normalised_labels: BTreeMap<[String; 3], [usize; 3]>,
     foreign: ThirdPartyFlags,
 }
-
-/// A position relative to the origin, in plan units.
-type Point = [f64; 2];
 
 impl<'a> SeatMapBuilder<'a> {
     fn new(namer: LocationFormatter<'a>) -> Self {
@@ -194,6 +193,7 @@ impl<'a> SeatMapBuilder<'a> {
             areas: Vec::new(),
             area_names: Names::default(),
             area_places: Vec::new(),
+            drawings: Drawings::default(),
             seat_count: 0,
             guids: BTreeSet::new(),
             labels: BTreeMap::new(),
@@ -211,9 +211,10 @@ impl<'a> SeatMapBuilder<'a> {
         }
         self.sections.iter_mut().for_each(sort_seats_by_position);
         // Every rule was checked above, with locations. `SeatMap::new` checks them again without locations.
-        let map = SeatMap::new(name, self.categories, self.sections, self.areas);
-        map.map(|map| ReadPlan { map, warnings: self.warnings, questions, foreign: self.foreign })
-            .map_err(|error| plan_level_problem(error.to_string()))
+        let mut map = SeatMap::new(name, self.categories, self.sections, self.areas)
+            .map_err(|error| plan_level_problem(error.to_string()))?;
+        map.shapes = self.drawings.shapes(&map);
+        Ok(ReadPlan { map, warnings: self.warnings, questions, foreign: self.foreign })
     }
 
     fn report_problem(&mut self, location: Location, field: &str, message: impl Into<String>) {
@@ -304,7 +305,7 @@ impl<'a> SeatMapBuilder<'a> {
         }
         self.check_list(&zone.areas, location, "areas", |a| Location::Area([z, a]));
         for Item { index: a, value: area } in &zone.areas.items {
-            self.add_zone_area(Location::Area([z, *a]), area);
+            self.add_zone_area(Location::Area([z, *a]), corner, area);
         }
     }
 
@@ -513,11 +514,27 @@ impl<'a> SeatMapBuilder<'a> {
         Some(values)
     }
 
-    fn add_zone_area(&mut self, location: Location, area: &PlanArea) {
-        if let Some([name, capacity, category]) =
-            self.extension_fields(location, &area.ours, ["name", "capacity", "category"])
-        {
-            self.add_area(location, "x-vestibule.", [&name, &capacity, &category]);
+    fn add_zone_area(&mut self, location: Location, zone_corner: Point, area: &PlanArea) {
+        let mark = match self.extension_fields(location, &area.ours, ["name", "capacity", "category", "stage"]) {
+            None => Mark::None,
+            Some([Scalar::Absent, Scalar::Absent, Scalar::Absent, Scalar::Bool(true)]) => Mark::Stage,
+            Some([Scalar::Absent, Scalar::Absent, Scalar::Absent, Scalar::Bool(false)]) => Mark::NotStage,
+            Some([name, capacity, category, Scalar::Absent | Scalar::Bool(false)]) => {
+                let id = AreaId(self.areas.len() as u16);
+                self.add_area(location, "x-vestibule.", [&name, &capacity, &category]);
+                Mark::OnSale(id)
+            }
+            Some([.., stage]) => {
+                let reason = match stage {
+                    Scalar::Bool(_) => "the stage is not on sale, so it has no name, capacity or category".to_owned(),
+                    other => format!("stage is {other}, and should be true or false"),
+                };
+                self.report_problem(location, "x-vestibule.stage", reason);
+                return;
+            }
+        };
+        if let Err(reason) = self.drawings.add(area, zone_corner, mark) {
+            self.warn(location, "shape", reason);
         }
     }
 
@@ -605,11 +622,4 @@ impl<'a> SeatMapBuilder<'a> {
 
 fn confusable_name_message(what: &str, name: &str) -> String {
     format!("there is another {what} “{name}”: the names look the same and are spelled with other characters")
-}
-
-/// Converts plan units to thousandths. `None` if out of range or not finite.
-fn thousandths(along: f64) -> Option<i32> {
-    let scaled = (along * 1_000.0).round();
-    let inside = scaled.is_finite() && scaled.abs() <= f64::from(POSITION_MAX);
-    inside.then_some(scaled as i32)
 }

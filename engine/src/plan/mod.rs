@@ -1,8 +1,8 @@
 //! Seating plans: imports the open seating-plan JSON into a [`SeatMap`], generates sample plans, and lays out seat
 //! lists.
 //!
-//! The format is that of pretix, with optional extensions under `x-vestibule`. Fields that do not affect sales
-//! (drawings, area colours, radii) are ignored. The import rules are:
+//! The format is that of pretix, with optional extensions under `x-vestibule`. Fields that the seat map does not
+//! show (other drawings, area colours, radii) are ignored. The import rules are:
 //!
 //! - A zone is a section. Zones sharing a name are one section, in plan order. An unnamed zone uses its `zone_id`, or
 //!   else `Zone n`, counted from 1. A zone without seats needs no name.
@@ -16,6 +16,8 @@
 //! - Zone, row and seat positions are added together. Seats are sorted by position along their row, and aisles are
 //!   detected from the gaps.
 //! - An area is on sale if it has an `x-vestibule` with name, category and capacity; otherwise it is a drawing.
+//! - An area on sale keeps its outline. So does the stage: the drawing whose `x-vestibule` has `stage`, or else one that
+//!   is labelled as the stage. An unusable outline is a warning.
 //! - Names are trimmed. Names that look identical but use different characters are rejected. A colour other than
 //!   `#rrggbb` is dropped, since it only affects drawing.
 //! - Numbers are accepted as strings, and numeric strings as numbers. The file may be UTF-8, or UTF-16 with a
@@ -26,6 +28,7 @@
 //! [`read`] reports all problems at once, each with its location.
 
 mod correct;
+mod drawings;
 mod format;
 mod generate;
 mod import;

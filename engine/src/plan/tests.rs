@@ -1,3 +1,4 @@
+mod drawings;
 mod generated;
 
 use super::*;
@@ -33,7 +34,7 @@ fn fixture() -> Value {
                         {"seat_guid": "g4", "seat_number": "1", "position": {"x": 0, "y": 30}, "category": " Stalls "}]}
                 ],
                 "areas": [{"shape": "rectangle", "color": "#fff", "rotation": 0, "position": {"x": 0, "y": 0},
-                           "width": 10, "height": 10, "text": {"text": "Bühne", "size": 16}}]
+                           "width": 10, "height": 10, "text": {"text": "Garderobe", "size": 16}}]
             },
             {
                 "name": "Parkett", "position": {"x": 300, "y": 0},

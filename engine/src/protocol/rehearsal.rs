@@ -31,8 +31,7 @@ pub struct PutRehearsal {
 impl PutRehearsal {
     /// A command that only renews a rehearsal. It has no seats, so it is refused if the rehearsal has been purged.
     pub fn renewal(showtime: ShowtimeId, purge_after: Millis) -> Self {
-        let seat_map = SeatMap { name: String::new(), categories: Vec::new(), sections: Vec::new(), areas: Vec::new() };
-        let seat_map = Arc::new(seat_map);
+        let seat_map = Arc::new(SeatMap::default());
         Self { showtime, seat_map, prices: Vec::new(), sale: Sale::default(), draw_secret: [0; 32], purge_after }
     }
 

@@ -180,7 +180,7 @@ impl CreateShowtime {
         let name = || "visitors".to_owned();
         let categories = vec![Category { name: name(), color: String::new() }];
         let areas = vec![Area { name: name(), capacity: VISITORS_MAX, category: CategoryId(0) }];
-        let seat_map = Arc::new(SeatMap { name: name(), categories, sections: Vec::new(), areas });
+        let seat_map = Arc::new(SeatMap { name: name(), categories, areas, ..SeatMap::default() });
         Self { showtime, organisation, seat_map, prices: vec![Money::zero(Currency(*b"XXX"))], sale, draw_secret }
     }
 }

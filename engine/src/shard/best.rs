@@ -13,14 +13,17 @@
 //!
 //! Steps 3 and 4 apply only if the request allows seats that are not together.
 //!
+//! Restricted views come last: steps 1 and 2 are tried without them before they are tried with them, and so are step 3
+//! and step 4. A party therefore sits together with a restricted view rather than apart.
+//!
 //! Wheelchair spaces and companion seats are assigned only on request, and every step must then include them. Step 3
 //! puts them in one of the runs, and step 4 picks them first.
 
 use super::seat_state::BlockId;
-use super::seat_state::best_runs::{CACHED_QUANTITY_MAX, Run};
+use super::seat_state::best_runs::{CACHED_QUANTITY_MAX, Run, RunKind};
 use super::seat_state::layout::{Layout, RESERVED, Stretch, is_pair};
 use super::showtime::Showtime;
-use crate::{BestSeats, Refusal, SEAT_WHEELCHAIR, SeatId, SeatState};
+use crate::{BestSeats, Refusal, Rules, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState};
 use std::cell::OnceCell;
 use std::cmp::Reverse;
 
@@ -64,6 +67,8 @@ struct SeatSearch<'a> {
     category: Option<u16>,
     section: Option<u16>,
     need: AccessibleNeed,
+    /// Whether seats with a restricted view are left out.
+    clear_view: bool,
     channel_blocks: Option<ChannelBlocks>,
     /// Taken seats that count as free because the buyer is releasing them. Sorted.
     given_back: &'a [SeatId],
@@ -99,6 +104,7 @@ impl<'a> SeatSearch<'a> {
             category,
             section: None,
             need: AccessibleNeed::Nothing,
+            clear_view: false,
             channel_blocks: None,
             given_back: &[],
             fitting: OnceCell::new(),
@@ -121,6 +127,7 @@ impl<'a> SeatSearch<'a> {
         self.is_free(position)
             && self.category.is_none_or(|category| self.layout.categories[index] == category)
             && (self.need != AccessibleNeed::Nothing || self.layout.flags[index] & RESERVED == 0)
+            && !(self.clear_view && self.layout.flags[index] & SEAT_RESTRICTED_VIEW != 0)
     }
 
     /// Word `number` of a stretch's bitset of eligible seats.
@@ -133,7 +140,10 @@ impl<'a> SeatSearch<'a> {
             || self.given_back.iter().any(|&seat| stretch.line_ids().contains(&self.layout.position(seat)))
             || self.category.is_some_and(|category| stretch.category.is_none_or(|all| all != category));
         if !is_seat_by_seat {
-            let free = self.showtime.seats.free_word(word);
+            let mut free = self.showtime.seats.free_word(word);
+            if self.clear_view {
+                free &= !self.layout.restricted[word];
+            }
             return if self.need == AccessibleNeed::Nothing { free & !self.layout.reserved[word] } else { free };
         }
         if self.category.is_some_and(|category| stretch.category.is_some_and(|all| all != category)) {
@@ -360,7 +370,8 @@ impl<'a> SeatSearch<'a> {
         if !is_plain {
             return None;
         }
-        let runs = self.showtime.seats.best_runs(self.quantity, avoid_orphans)?;
+        let kind = RunKind { quantity: self.quantity, avoid_orphans, clear_view: self.clear_view };
+        let runs = self.showtime.seats.best_runs(kind)?;
         let mut best: Option<Run> = None;
         for ((distances, stale), stretches) in runs.chunks().zip(self.layout.by_distance.chunks(64)) {
             // The remaining stretches are at least as far away, so none can be better.
@@ -557,29 +568,31 @@ impl Showtime {
     }
 
     /// Refreshes the cached runs of `quantity` seats for stretches that changed since the last request.
-    pub(crate) fn cache_best_runs(&mut self, quantity: u32) {
+    pub(crate) fn cache_best_runs(&mut self, quantity: u32, rules: Rules) {
         if (1..=CACHED_QUANTITY_MAX).contains(&quantity) {
             for avoid_orphans in [true, false] {
-                let mut runs = self.seats.take_best_runs(quantity, avoid_orphans);
-                let search = SeatSearch::new(self, quantity, None);
-                runs.refresh(|stretch| {
-                    search.best_run_in(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
-                });
+                let kind = RunKind { quantity, avoid_orphans, clear_view: self.avoids_restricted_views(rules) };
+                let mut runs = self.seats.take_best_runs(kind);
+                runs.refresh(self.run_finder(kind));
                 self.seats.put_best_runs(runs);
             }
         }
     }
 
+    fn avoids_restricted_views(&self, rules: Rules) -> bool {
+        rules.avoids_restricted_views && self.seats.layout().has_restricted
+    }
+
+    /// Finds the best run of a kind in the stretch of a given rank.
+    fn run_finder(&self, kind: RunKind) -> impl Fn(usize) -> Option<Run> {
+        let search = SeatSearch { clear_view: kind.clear_view, ..SeatSearch::new(self, kind.quantity, None) };
+        move |rank| search.best_run_in(&search.layout.by_distance[rank], kind.quantity, kind.avoid_orphans, false)
+    }
+
     /// Verifies the caches against a fresh search.
     pub(crate) fn check_best(&self) -> Result<(), String> {
-        for quantity in 1..=CACHED_QUANTITY_MAX {
-            for avoid_orphans in [true, false] {
-                let Some(runs) = self.seats.best_runs(quantity, avoid_orphans) else { continue };
-                let search = SeatSearch::new(self, quantity, None);
-                runs.check(|stretch| {
-                    search.best_run_in(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
-                })?;
-            }
+        for runs in self.seats.all_best_runs() {
+            runs.check(self.run_finder(runs.kind))?;
         }
         let categories = (0..self.seats.counts.len()).map(|category| Some(category as u16));
         for category in std::iter::once(None).chain(categories) {
@@ -596,6 +609,7 @@ impl Showtime {
         best: &BestSeats,
         channel: Option<&str>,
         given_back: &[SeatId],
+        rules: Rules,
     ) -> Result<Vec<SeatId>, Refusal> {
         let (category, section) = self.resolve_best_filters(best)?;
         let need = match (best.accessible, best.companion) {
@@ -603,28 +617,29 @@ impl Showtime {
             (true, false) => AccessibleNeed::Space,
             (false, false) => AccessibleNeed::Nothing,
         };
-        let opened = ChannelBlocks::for_channel(self, channel);
-        let search = SeatSearch {
+        let search = |clear_view| SeatSearch {
             section,
             need,
-            channel_blocks: opened,
+            clear_view,
+            channel_blocks: ChannelBlocks::for_channel(self, channel),
             given_back,
             ..SeatSearch::new(self, best.quantity, category)
         };
-        let with_need = search.accessible_stretches();
+        let any = search(false);
+        let with_need = any.accessible_stretches();
         if need != AccessibleNeed::Nothing && with_need.is_empty() {
             return Err(Refusal::NoSeatsFit);
         }
-        let found = search.find_adjacent(&with_need, true).or_else(|| search.find_adjacent(&with_need, false));
-        let found = found.or_else(|| {
-            if best.together {
-                None
-            } else {
-                search.find_split(&with_need).or_else(|| search.find_scattered(&with_need))
-            }
-        });
+        let clear = self.avoids_restricted_views(rules).then(|| search(true));
+        let searches = || clear.iter().chain([&any]);
+        let mut found = searches()
+            .find_map(|it| it.find_adjacent(&with_need, true).or_else(|| it.find_adjacent(&with_need, false)));
+        if found.is_none() && !best.together {
+            let split = searches().find_map(|it| it.find_split(&with_need));
+            found = split.or_else(|| searches().find_map(|it| it.find_scattered(&with_need)));
+        }
         let mut seats: Vec<SeatId> =
-            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|position| search.layout.seat(position)).collect();
+            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|position| any.layout.seat(position)).collect();
         seats.sort_unstable();
         Ok(seats)
     }

@@ -21,6 +21,8 @@ pub enum Motif {
     Beams,
     /// The moon above a town with some lit windows.
     Moon,
+    /// Northern lights above mountains.
+    Aurora,
 }
 
 /// Draws a poster as a JPEG file.
@@ -29,6 +31,7 @@ pub fn draw(motif: Motif) -> Vec<u8> {
         Motif::Sunrise => sunrise,
         Motif::Beams => beams,
         Motif::Moon => moon,
+        Motif::Aurora => aurora,
     };
     encode(WIDTH, HEIGHT, colour)
 }
@@ -115,6 +118,25 @@ fn moon(x: f32, y: f32) -> Colour {
         true => INK,
         false => sky,
     }
+}
+
+fn aurora(x: f32, y: f32) -> Colour {
+    let mut colour = mix([8.0, 12.0, 36.0], [16.0, 58.0, 78.0], y / 620.0);
+    let cell = (x / 40.0).floor() + 32.0 * (y / 40.0).floor();
+    let star = (4.0 + 32.0 * pseudo_random(cell), 4.0 + 32.0 * pseudo_random(cell + 1_000.0));
+    colour = mix(colour, CREAM, in_circle(x % 40.0, y % 40.0, star, 5.0 * pseudo_random(cell + 2_000.0) - 3.0));
+    for (band, tint) in [(0.0, [168.0, 96.0, 226.0]), (1.0, [64.0, 204.0, 214.0]), (2.0, [104.0, 246.0, 160.0])] {
+        let hem = 230.0 + 95.0 * band + 70.0 * (x / 210.0 + 1.3 * band).sin() + 22.0 * (x / 83.0 + 2.0 * band).sin();
+        let rays = 95.0 + 22.0 * (x / 9.0 + 3.0 * (x / 47.0 + band).sin()).sin();
+        let glow = if y < hem { (y - hem) / rays } else { (hem - y) / 7.0 };
+        colour = mix(colour, tint, 0.85 * glow.exp());
+    }
+    for (range, shade) in [(0.0, [26.0, 44.0, 66.0]), (1.0, INK)] {
+        let peaks = |width: f32| ((x / width + 0.37 * range + 0.2).fract() - 0.5).abs();
+        colour =
+            mix(colour, shade, y - 490.0 - 90.0 * range - 170.0 * peaks(430.0 + 130.0 * range) - 44.0 * peaks(137.0));
+    }
+    colour
 }
 
 fn stage(x: f32, y: f32) -> Colour {

@@ -113,7 +113,7 @@ pub(super) fn millis(text: &str) -> u64 {
 /// Returns a named layout: `hall` has 10 places, `hall5` adds 5 on a balcony, and `none` is empty.
 pub(super) fn layout(name: &str) -> Arc<SeatMap> {
     match name.strip_prefix("hall") {
-        None => Arc::new(SeatMap { name: name.into(), categories: vec![], sections: vec![], areas: vec![] }),
+        None => Arc::new(SeatMap { name: name.into(), ..SeatMap::default() }),
         Some("") => map(),
         Some(seats) => new_map(seats.parse().unwrap()),
     }

@@ -56,7 +56,7 @@ impl Shard {
             return Err(Refusal::SeatsUnavailable { seats: unavailable });
         }
         if let Some(SeatChoice::Best(best)) = &args.add {
-            added.seats = showtime.best_free_seats(best, channel, &[])?.into();
+            added.seats = showtime.best_free_seats(best, channel, &[], self.state.rules())?.into();
         }
         if let Some(&(area, _)) = added.areas.iter().find(|&&(area, quantity)| showtime.free_places(area) < quantity) {
             return Err(Refusal::AreaFull { available: showtime.free_places(area) });

@@ -42,7 +42,7 @@ impl Shard {
         if sale.prevent_orphans {
             // Check the resulting seats like a new hold. Existing orphan seats do not count.
             let seats = sorted_union(&kept.seats, &added.seats);
-            let mut alone = showtime.orphaned_by(&seats, channel, &removed.seats);
+            let mut alone = showtime.orphaned_by(&seats, channel, &removed.seats, self.state.rules());
             alone.retain(|&seat| !showtime.is_orphan(seat, channel));
             if !alone.is_empty() && showtime.can_avoid_orphans(seats.len() as u32, channel, &hold.places.seats) {
                 return Err(Refusal::LeavesOrphan { seats: alone });

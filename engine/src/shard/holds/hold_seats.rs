@@ -8,8 +8,8 @@ use crate::shard::queue::TicketStanding;
 use crate::shard::queue_commands::leave_queue::standing_of;
 use crate::shard::showtime::Showtime;
 use crate::{
-    BestSeats, HoldSeats, HoldWithLatestTicket, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX,
-    SeatChoice, SeatId, SeatList, ShowtimeId, TicketId, UserId,
+    BestSeats, HoldSeats, HoldWithLatestTicket, Method, Outcome, Places, QueueState, Refusal, Rules,
+    SEATS_PER_HOLD_MAX, SeatChoice, SeatId, SeatList, ShowtimeId, TicketId, UserId,
 };
 
 impl Shard {
@@ -39,7 +39,7 @@ impl Shard {
         showtime.check_available(&wanted, channel)?;
         let places = match &args.choice {
             SeatChoice::Best(best) => {
-                let seats = showtime.best_free_seats(best, channel, &[])?;
+                let seats = showtime.best_free_seats(best, channel, &[], self.state.rules())?;
                 Places { seats: seats.into(), areas: Vec::new() }
             }
             SeatChoice::Named(_) | SeatChoice::Area { .. } => wanted,
@@ -88,7 +88,8 @@ impl Shard {
             && !best.companion
             && self.showtimes.contains_key(&args.showtime)
         {
-            self.showtime_mut(args.showtime).cache_best_runs(best.quantity);
+            let rules = self.state.rules();
+            self.showtime_mut(args.showtime).cache_best_runs(best.quantity, rules);
         }
     }
 
@@ -195,8 +196,9 @@ impl Showtime {
         best: &BestSeats,
         channel: Option<&str>,
         given_back: &[SeatId],
+        rules: Rules,
     ) -> Result<Vec<SeatId>, Refusal> {
-        let seats = self.best_seats(best, channel, given_back)?;
+        let seats = self.best_seats(best, channel, given_back, rules)?;
         // Other seats may match, but they cannot be identified until the waitlist has made its next offers, a moment
         // later.
         let promised = self.waitlist_reserved_categories();

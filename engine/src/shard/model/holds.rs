@@ -293,7 +293,7 @@ impl Model {
         let layout = &self.shows[&id].layout;
         let open: Vec<bool> =
             (0..layout.seat_attributes.len() as u32).map(|seat| self.is_free(id, SeatId(seat), channel)).collect();
-        layout.best(wanted, &|seat| open[seat as usize])
+        layout.best(wanted, Rules::at(self.level), &|seat| open[seat as usize])
     }
 
     pub(super) fn hold(&mut self, args: &HoldSeats) -> Result<Outcome, Refusal> {

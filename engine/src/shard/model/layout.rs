@@ -26,6 +26,8 @@ pub(crate) struct Layout {
     /// The seats in physical order.
     order: Vec<u32>,
     section_names: Vec<String>,
+    /// The corners of the stage.
+    stage: Option<Polygon>,
 }
 
 /// The accessible seats that the result must include.
@@ -34,6 +36,14 @@ pub(super) enum AccessibleNeed {
     Nothing,
     Space,
     SpaceAndCompanion,
+}
+
+/// How far apart a party may sit, closest first.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Seating {
+    Adjacent,
+    Split,
+    Scattered,
 }
 
 /// A best-available request, with names resolved to indices.
@@ -72,7 +82,8 @@ impl Layout {
         let order = standing.iter().map(|(seat, _)| *seat).collect();
         standing.sort_by_key(|(seat, _)| *seat);
         let section_names = map.sections.iter().map(|it| it.name.clone()).collect();
-        Self { seat_attributes: standing.into_iter().map(|(_, attributes)| attributes).collect(), order, section_names }
+        let seat_attributes = standing.into_iter().map(|(_, attributes)| attributes).collect();
+        Self { seat_attributes, order, section_names, stage: map.shapes.stage.clone() }
     }
 
     fn ids(&self) -> std::ops::Range<u32> {
@@ -123,8 +134,14 @@ impl Layout {
         })
     }
 
-    /// A seat's distance from the front centre.
+    /// A seat's distance from the centre of the stage, or else from the front centre.
     fn distance(&self, seat: u32) -> u64 {
+        if let Some(Polygon(corners)) = &self.stage {
+            let along = |axis: usize| corners.iter().map(move |corner| i64::from(corner[axis]));
+            let centre = |axis| (along(axis).min().unwrap() + along(axis).max().unwrap()).div_euclid(2);
+            let SeatAttributes { x, y, .. } = self.seat_attributes[seat as usize];
+            return (x.abs_diff(centre(0)).pow(2) + y.abs_diff(centre(1)).pow(2)).isqrt();
+        }
         let xs = || self.seat_attributes.iter().map(|attributes| attributes.x);
         let least = xs().min().unwrap();
         let most = xs().max().unwrap();
@@ -150,11 +167,32 @@ impl Layout {
     }
 
     /// The best seats for a request.
-    pub(super) fn best(&self, wanted: &BestRequest, is_open: &dyn Fn(u32) -> bool) -> Option<Vec<SeatId>> {
-        let &BestRequest { quantity, category, section, need, together } = wanted;
+    pub(super) fn best(
+        &self,
+        wanted: &BestRequest,
+        rules: Rules,
+        is_open: &dyn Fn(u32) -> bool,
+    ) -> Option<Vec<SeatId>> {
+        let loosest = if wanted.together { Seating::Adjacent } else { Seating::Scattered };
+        let seatings = [Seating::Adjacent, Seating::Split, Seating::Scattered].into_iter().filter(|it| *it <= loosest);
+        let avoided: &[u8] = if rules.avoids_restricted_views { &[SEAT_RESTRICTED_VIEW, 0] } else { &[0] };
+        let mut attempts = seatings.flat_map(|seating| avoided.iter().map(move |&flags| (seating, flags)));
+        attempts.find_map(|(seating, flags)| self.best_seated(wanted, seating, flags, is_open))
+    }
+
+    /// The best seats that are at most this far apart, among those without the `avoided` flags.
+    fn best_seated(
+        &self,
+        wanted: &BestRequest,
+        seating: Seating,
+        avoided: u8,
+        is_open: &dyn Fn(u32) -> bool,
+    ) -> Option<Vec<SeatId>> {
+        let &BestRequest { quantity, category, section, need, .. } = wanted;
         let fits = |seat: u32| {
             let attributes = &self.seat_attributes[seat as usize];
             is_open(seat)
+                && attributes.flags & avoided == 0
                 && category.is_none_or(|category| category == attributes.category)
                 && section.is_none_or(|section| self.section_names[section] == self.section_names[attributes.section])
                 && (need != AccessibleNeed::Nothing || attributes.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0)
@@ -187,7 +225,7 @@ impl Layout {
         if let Some((_, seats)) = kind.or(whole.first()) {
             return ids(seats);
         }
-        if together {
+        if seating == Seating::Adjacent {
             return None;
         }
         // Split into two parts in adjacent rows of a section. One part has the required accessible seats.
@@ -208,6 +246,9 @@ impl Layout {
             if let Some((_, _, seats)) = splits.into_iter().min() {
                 return ids(&seats);
             }
+        }
+        if seating == Seating::Split {
+            return None;
         }
         // Fall back to scattered seats: the required accessible seats, then the nearest others.
         let mut picked = match need {

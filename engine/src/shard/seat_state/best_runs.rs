@@ -12,12 +12,20 @@ pub(crate) struct Run {
     pub(crate) first: u32,
 }
 
-/// The best run of publicly available seats in each stretch, for one quantity. The nearest stretch is first. Derived.
-#[derive(Debug)]
-pub(crate) struct BestRuns {
+/// The runs that one cache holds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct RunKind {
     pub(crate) quantity: u32,
     /// Whether the runs must leave no orphan seat.
     pub(crate) avoid_orphans: bool,
+    /// Whether the runs must have no restricted view.
+    pub(crate) clear_view: bool,
+}
+
+/// The best run of publicly available seats in each stretch, of one kind. The nearest stretch is first. Derived.
+#[derive(Debug)]
+pub(crate) struct BestRuns {
+    pub(crate) kind: RunKind,
     /// The distance of each run, or `u64::MAX` if the stretch has none.
     distances: Vec<u64>,
     /// The first position of each run.
@@ -28,10 +36,9 @@ pub(crate) struct BestRuns {
 
 impl BestRuns {
     /// Creates a cache in which every stretch is stale.
-    pub(crate) fn new(quantity: u32, avoid_orphans: bool, stretches: usize) -> Self {
+    pub(crate) fn new(kind: RunKind, stretches: usize) -> Self {
         let mut runs = Self {
-            quantity,
-            avoid_orphans,
+            kind,
             distances: vec![u64::MAX; stretches],
             firsts: vec![0; stretches],
             stale: vec![0; stretches.div_ceil(64)],
@@ -75,7 +82,10 @@ impl BestRuns {
         for stretch in (0..self.distances.len()).filter(|stretch| self.stale[stretch / 64] >> (stretch % 64) & 1 == 0) {
             let known = Some(self.run(stretch)).filter(|run| run.distance != u64::MAX);
             if known != find(stretch) {
-                return Err(format!("the remembered run of {} seats in stretch {stretch} is wrong", self.quantity));
+                return Err(format!(
+                    "the remembered run of {} seats in stretch {stretch} is wrong",
+                    self.kind.quantity
+                ));
             }
         }
         Ok(())

@@ -5,7 +5,7 @@
 //! usually also the order of the seat ids.
 
 use crate::neighbours::{as_listed, by_position};
-use crate::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, SeatMap};
+use crate::{SEAT_COMPANION, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatMap};
 
 /// A row, or part of a row, that no aisle interrupts.
 #[derive(Debug, Clone)]
@@ -67,6 +67,10 @@ pub(crate) struct Layout {
     pub(crate) words: usize,
     /// A bitmap of wheelchair spaces and companion seats, which are assigned only on request.
     pub(crate) reserved: Vec<u64>,
+    /// A bitmap of the seats with a restricted view.
+    pub(crate) restricted: Vec<u64>,
+    /// Whether any seat has a restricted view.
+    pub(crate) has_restricted: bool,
     /// A bitmap of wheelchair spaces.
     pub(crate) spaces: Vec<u64>,
     /// A bitmap of the first seat in each adjacent pair of a wheelchair space and a companion seat.
@@ -103,7 +107,7 @@ impl Layout {
     /// Builds the layout. Adjacency follows the seats' coordinates with `seats_by_place`, and the plan's listing order
     /// otherwise.
     pub(crate) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
-        let (focus_x, focus_y) = focus(map);
+        let [focus_x, focus_y] = map.focus();
         let distance = |x: i32, y: i32| {
             let dx = i64::from(x).abs_diff(focus_x);
             let dy = i64::from(y).abs_diff(focus_y);
@@ -120,6 +124,8 @@ impl Layout {
             sums: Vec::with_capacity(count + 1),
             words: 0,
             reserved: Vec::new(),
+            restricted: Vec::new(),
+            has_restricted: map.seats().any(|seat| seat.flags & SEAT_RESTRICTED_VIEW != 0),
             spaces: Vec::new(),
             pairs: Vec::new(),
             with_space: Vec::new(),
@@ -198,6 +204,7 @@ impl Layout {
             layout.with_space.extend(spaces.iter().any(|&word| word != 0).then_some(rank));
             layout.with_pair.extend(pairs.iter().any(|&word| word != 0).then_some(rank));
             layout.reserved.extend(bits(&|seat| flags[seat] & RESERVED != 0));
+            layout.restricted.extend(bits(&|seat| flags[seat] & SEAT_RESTRICTED_VIEW != 0));
             layout.spaces.extend(spaces);
             layout.pairs.extend(pairs);
         }
@@ -258,15 +265,4 @@ fn valley(away: &[u64]) -> (u64, Option<u32>) {
     let (before, after) = away.split_at(at);
     let is_valley = before.is_sorted_by(|near, far| near >= far) && after.is_sorted();
     (nearest, is_valley.then_some(at as u32))
-}
-
-/// The focus, where the view is best: in the middle of the venue's width, at its front.
-fn focus(map: &SeatMap) -> (i64, i64) {
-    let xs = map.seats().map(|seat| i64::from(seat.x));
-    let (min_x, max_x) = xs.fold((i64::MAX, i64::MIN), |(min, max), x| (min.min(x), max.max(x)));
-    let front = map.seats().map(|seat| i64::from(seat.y)).min();
-    match front {
-        Some(front) => (min_x + (max_x - min_x) / 2, front),
-        None => (0, 0),
-    }
 }

@@ -15,7 +15,7 @@ pub(crate) mod layout;
 use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter};
 use crate::storage::schema::{KeyPrefix, Stored};
 use crate::{SeatId, SeatMap, SeatState};
-use best_runs::BestRuns;
+use best_runs::{BestRuns, RunKind};
 use free_room::FreeSeatCache;
 use layout::Layout;
 use std::collections::BTreeMap;
@@ -226,17 +226,21 @@ impl Seats {
         self.free[word]
     }
 
-    /// The best runs of `quantity` seats, if they were requested before.
-    pub(super) fn best_runs(&self, quantity: u32, avoid_orphans: bool) -> Option<&BestRuns> {
-        self.best_runs.iter().find(|runs| (runs.quantity, runs.avoid_orphans) == (quantity, avoid_orphans))
+    /// The best runs of a kind, if they were requested before.
+    pub(super) fn best_runs(&self, kind: RunKind) -> Option<&BestRuns> {
+        self.best_runs.iter().find(|runs| runs.kind == kind)
     }
 
-    /// Takes the best-run cache for `quantity` seats, for the caller to refresh and put back.
-    pub(super) fn take_best_runs(&mut self, quantity: u32, avoid_orphans: bool) -> BestRuns {
-        let same = |runs: &BestRuns| (runs.quantity, runs.avoid_orphans) == (quantity, avoid_orphans);
-        match self.best_runs.iter().position(same) {
+    /// Every best-run cache.
+    pub(super) fn all_best_runs(&self) -> &[BestRuns] {
+        &self.best_runs
+    }
+
+    /// Takes the best-run cache of a kind, for the caller to refresh and put back.
+    pub(super) fn take_best_runs(&mut self, kind: RunKind) -> BestRuns {
+        match self.best_runs.iter().position(|runs| runs.kind == kind) {
             Some(index) => self.best_runs.swap_remove(index),
-            None => BestRuns::new(quantity, avoid_orphans, self.layout.by_distance.len()),
+            None => BestRuns::new(kind, self.layout.by_distance.len()),
         }
     }
 

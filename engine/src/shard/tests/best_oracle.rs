@@ -293,7 +293,7 @@ fn best_seats_match_exhaustive_search() {
                 }
                 // The second channel has no block.
                 let channel = [Some("press"), Some("club"), None][dice(3) as usize];
-                let got = showtime.best_seats(&best, channel, &[]).ok();
+                let got = showtime.best_seats(&best, channel, &[], Rules::at(LEVEL_MAX)).ok();
                 let found_seats = exhaustive_best(&places, &best, channel == Some("press"));
                 let wanted = found_seats.as_ref().map(|found| {
                     let mut seats: Vec<SeatId> = found.iter().map(|&place| places[place].seat).collect();

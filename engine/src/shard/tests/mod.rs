@@ -12,6 +12,7 @@ mod audits;
 mod ballots;
 mod best;
 mod best_oracle;
+mod best_views;
 mod bounds;
 mod commands;
 mod compression;

@@ -29,7 +29,8 @@ use crate::group_state::Events;
 use crate::protocol::validation::check_text;
 use crate::{
     AreaId, BestSeats, CategoryId, Event, JoinWaitlist, LeaveWaitlist, Method, Millis, OfferId, Outcome, Places,
-    QueueState, Refusal, SEATS_PER_HOLD_MAX, SeatId, SeatList, SeatState, ShowtimeId, Timestamp, UserId, WaitlistView,
+    QueueState, Refusal, Rules, SEATS_PER_HOLD_MAX, SeatId, SeatList, SeatState, ShowtimeId, Timestamp, UserId,
+    WaitlistView,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -136,7 +137,7 @@ impl Showtime {
     }
 
     /// Finds free seats or standing places that satisfy a request.
-    fn satisfy(&self, wish: SeatRequest) -> Option<Places> {
+    fn satisfy(&self, wish: SeatRequest, rules: Rules) -> Option<Places> {
         if self.available(wish.category) < wish.quantity {
             return None;
         }
@@ -148,7 +149,7 @@ impl Showtime {
             companion: false,
             together: wish.together,
         };
-        if let Ok(seats) = self.best_seats(&best, None, &[]) {
+        if let Ok(seats) = self.best_seats(&best, None, &[], rules) {
             return Some(Places { seats: seats.into(), areas: Vec::new() });
         }
         let areas = self.areas.iter().zip(&self.seat_map.areas).zip(0..);
@@ -216,7 +217,7 @@ impl Shard {
         self.require_single_position(args.user, |other| showtime.waitlist.has(other))?;
         self.check_buyer_limit(showtime, args.user, args.quantity, 0)?;
         // While offers are pending, free seats are reserved for the waitlist, so the buyer cannot hold them directly.
-        if showtime.offers_due().is_none() && showtime.satisfy(wish).is_some() {
+        if showtime.offers_due().is_none() && showtime.satisfy(wish, self.state.rules()).is_some() {
             return Err(Refusal::SeatsFit);
         }
         if showtime.waitlist.len() >= self.state.bounds.waitlist_len_max {
@@ -383,9 +384,10 @@ impl Shard {
                     events.push(id, Event::WaitlistExpired { entry: offer, user });
                     continue;
                 }
+                let rules = self.state.rules();
                 let showtime = self.showtime_mut(id);
-                showtime.cache_best_runs(wish.quantity);
-                let places = showtime.satisfy(wish).expect("the entry was chosen because it fits");
+                showtime.cache_best_runs(wish.quantity, rules);
+                let places = showtime.satisfy(wish, rules).expect("the entry was chosen because it fits");
                 let ttl = self.offer_ttl(id);
                 let hold = self.create_hold(id, user, None, places.clone(), ttl, events);
                 self.holds.get_mut(hold.counter()).expect("the entry was just inserted").offer = Some(offer);

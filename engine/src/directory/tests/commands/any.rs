@@ -53,7 +53,7 @@ impl SeededRng {
     pub(super) fn map(&mut self) -> Arc<SeatMap> {
         match self.below(20) {
             // An empty map, which is not allowed.
-            0 => Arc::new(SeatMap { name: "None".into(), categories: vec![], sections: vec![], areas: vec![] }),
+            0 => Arc::new(SeatMap { name: "None".into(), ..SeatMap::default() }),
             1..4 => two_categories(),
             4..8 => map(),
             _ => new_map(1 + self.below(4) as u32),

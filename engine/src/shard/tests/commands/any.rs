@@ -44,6 +44,15 @@ static MIXED_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
     Arc::new(SeatMap::new("Mixed".into(), categories, vec![stalls, side, tier], areas).unwrap())
 });
 
+/// The mixed venue with a stage at its side, and a restricted view from every third seat.
+static STAGED_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
+    let mut map = SeatMap::clone(&MIXED_VENUE);
+    map.shapes.stage = Some(Polygon(vec![[-2_001, 2_000], [-1_000, 2_000], [-1_000, 3_501]]));
+    let restricted = (0..map.seat_count() as u32).step_by(3).map(SeatId).collect();
+    map.change_seats(&restricted, |seat| seat.flags |= SEAT_RESTRICTED_VIEW);
+    Arc::new(map)
+});
+
 static SMALL_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(small_venue);
 
 fn beacon(dice: &mut SeededRng) -> Option<BeaconPlan> {
@@ -117,7 +126,7 @@ pub(crate) fn create(dice: &mut SeededRng, number: u64) -> CreateShowtime {
     CreateShowtime {
         showtime: ShowtimeId::new(GROUP, number),
         organisation: OrganisationId(1),
-        seat_map: dice.pick(&[SMALL_VENUE.clone(), MIXED_VENUE.clone()]),
+        seat_map: dice.pick(&[SMALL_VENUE.clone(), MIXED_VENUE.clone(), STAGED_VENUE.clone()]),
         // One showtime has free-of-charge seats.
         prices: vec![eur(5_000), eur(3_000), eur(if number == 2 { 0 } else { 1_000 })],
         sale: sale(dice),

@@ -2,11 +2,13 @@
 //! seats adjacent to a basket, and splitting a party across nearby rows.
 //!
 //! The search runs on a snapshot, so its result may be taken a moment later. As in the engine, the best seats are those
-//! closest to front centre.
+//! closest to the stage, and restricted views come last.
 
 use std::cmp::Reverse;
 use std::ops::Range;
-use vestibule_engine::{CategoryId, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_WHEELCHAIR, SeatId, SeatMap};
+use vestibule_engine::{
+    CategoryId, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatMap,
+};
 
 /// The maximum number of starting runs tried for a split.
 const STARTS_MAX: usize = 64;
@@ -16,6 +18,8 @@ const RUNS_PER_SEAT: usize = 8;
 const COST_OF_PART: u64 = 3;
 const COST_OF_SITTING_ALONE: u64 = 6;
 const COST_OF_OTHER_SECTION: u64 = 200;
+/// The penalty for a part with a restricted view. It is less than sitting in different sections.
+const COST_OF_RESTRICTED_VIEW: u64 = 50;
 /// The penalty for a part that the engine may refuse because it leaves an orphan seat.
 const COST_OF_REFUSAL: u64 = 100_000;
 
@@ -38,7 +42,7 @@ pub(super) struct SeatSearch {
     seats: Vec<FreeSeat>,
     /// Ranges of `seats` that are adjacent.
     runs: Vec<Range<usize>>,
-    /// The front centre of the venue.
+    /// See [`SeatMap::focus`].
     focus: Point,
     /// The median distance between adjacent seats.
     seat_pitch: u64,
@@ -71,6 +75,7 @@ struct PartRank {
     breaks_orphan_rule: bool,
     lacks_companion: bool,
     companions: usize,
+    restricted_views: usize,
     leaves_orphan: bool,
     distance: u64,
 }
@@ -80,9 +85,6 @@ impl SeatSearch {
         let mut seats = Vec::new();
         let mut runs = Vec::<Range<usize>>::new();
         let mut steps = Vec::new();
-        let mut left = i32::MAX;
-        let mut right = i32::MIN;
-        let mut front = i32::MAX;
         let sections = map.sections.iter().enumerate().map(|(at, it)| (map.original_section(at), it));
         let rows = sections.flat_map(|(at, it)| it.rows.iter().map(move |row| (at, row)));
         let mut ids = (0..).map(SeatId);
@@ -93,9 +95,6 @@ impl SeatSearch {
             }
             let mut goes_on = false;
             for (seat, id) in row.seats.iter().zip(&mut ids) {
-                left = left.min(seat.x);
-                right = right.max(seat.x);
-                front = front.min(seat.y);
                 let is_free = is_free(id);
                 if is_free {
                     match runs.last_mut() {
@@ -109,8 +108,8 @@ impl SeatSearch {
         }
         steps.sort_unstable();
         let step = steps.get(steps.len() / 2).copied().unwrap_or_default().max(1);
-        let focus = Point(i64::midpoint(left.into(), right.into()), front.into());
-        Self { seats, runs, focus, seat_pitch: step, prevents_orphans }
+        let [x, y] = map.focus();
+        Self { seats, runs, focus: Point(x, y), seat_pitch: step, prevents_orphans }
     }
 
     /// The number of free seats that are neither wheelchair spaces nor companion seats.
@@ -145,7 +144,9 @@ impl SeatSearch {
             |&run: &usize| self.best_in_run(run, SeatCriteria { quantity: 1, ..wanted }, self.focus).is_some();
         let mut starts: Vec<usize> = (0..self.runs.len()).filter(can_start).collect();
         starts.sort_by_cached_key(|&run| {
-            (Reverse(capacities[run].min(wanted.quantity)), self.middle(&self.runs[run]).distance(self.focus))
+            let seats = &self.runs[run];
+            let is_restricted = self.restricted_views(seats) == seats.len();
+            (Reverse(capacities[run].min(wanted.quantity)), is_restricted, self.middle(seats).distance(self.focus))
         });
         let mut splits = Vec::new();
         for start in starts.into_iter().take(STARTS_MAX) {
@@ -188,7 +189,8 @@ impl SeatSearch {
             });
             let has_other_price = pick.iter().any(|&other| self.seats[other].category != self.seats[at].category);
             let away: u64 = pick.iter().map(|&at| self.seats[at].at.distance(self.focus)).sum();
-            Some(((leaves_single && self.prevents_orphans, has_other_price, leaves_single, away), pick))
+            let restricted = pick.iter().filter(|&&at| self.seats[at].has_restricted_view()).count();
+            Some(((leaves_single && self.prevents_orphans, has_other_price, restricted, leaves_single, away), pick))
         });
         let mut seats: Vec<SeatId> = picks.min()?.1.into_iter().map(|at| self.seats[at].id).collect();
         seats.sort_unstable();
@@ -240,6 +242,7 @@ impl SeatSearch {
             (true, COST_OF_PART),
             (part.seats.len() == 1, COST_OF_SITTING_ALONE),
             (self.seats[part.seats.start].section != section, COST_OF_OTHER_SECTION),
+            (self.restricted_views(&part.seats) > 0, COST_OF_RESTRICTED_VIEW),
             (self.prevents_orphans && self.leaves_orphan(part), COST_OF_REFUSAL),
         ];
         let widths: u64 = costs.iter().filter(|(applies, _)| *applies).map(|(_, cost)| cost).sum();
@@ -287,9 +290,14 @@ impl SeatSearch {
             breaks_orphan_rule: leaves_orphan && self.prevents_orphans,
             lacks_companion: self.lacks_companion(part),
             companions: seats.iter().filter(|seat| seat.is_companion()).count(),
+            restricted_views: self.restricted_views(&part.seats),
             leaves_orphan,
             distance: seats.iter().map(|seat| seat.at.distance(to)).sum(),
         }
+    }
+
+    fn restricted_views(&self, seats: &Range<usize>) -> usize {
+        self.seats[seats.clone()].iter().filter(|seat| seat.has_restricted_view()).count()
     }
 
     /// Whether the part has no wheelchair space with a companion seat beside it.
@@ -330,6 +338,10 @@ impl FreeSeat {
         self.flags & SEAT_WHEELCHAIR != 0
     }
 
+    fn has_restricted_view(&self) -> bool {
+        self.flags & SEAT_RESTRICTED_VIEW != 0
+    }
+
     fn is_companion(&self) -> bool {
         self.flags & SEAT_COMPANION != 0 && !self.is_wheelchair_space()
     }
@@ -354,14 +366,28 @@ impl Point {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use vestibule_engine::{Seat, SeatRow, Section};
+    use vestibule_engine::{Polygon, Seat, SeatRow, Section};
+
+    #[test]
+    fn search_measures_from_the_stage_and_avoids_restricted_views() {
+        let seat = |at: i32| {
+            let flags = if at >= 6 { SEAT_RESTRICTED_VIEW } else { 0 };
+            Seat { number: at.to_string(), guid: at.to_string(), x: at * 100, y: 0, category: CategoryId(0), flags }
+        };
+        let rows = vec![SeatRow { name: "A".into(), seats: (0..8).map(seat).collect() }];
+        let mut map = SeatMap { sections: vec![Section { name: "Stalls".into(), rows }], ..SeatMap::default() };
+        map.shapes.stage = Some(Polygon(vec![[900, -50], [1_000, -50], [1_000, 50]]));
+        let search = SeatSearch::new(&map, |_| true, false);
+        let wanted = SeatCriteria { quantity: 2, ..SeatCriteria::default() };
+        assert_eq!(search.find_together(wanted), Some(vec![SeatId(4), SeatId(5)]));
+        assert_eq!(search.find_adjacent(&[SeatId(4), SeatId(5)], 1), Some(vec![SeatId(3)]));
+    }
 
     #[test]
     fn added_seat_belongs_to_its_section() {
         let seat = Seat { number: "1".into(), guid: "a1".into(), x: 0, y: 0, category: CategoryId(0), flags: 0 };
         let stalls = Section { name: "Stalls".into(), rows: vec![SeatRow { name: "A".into(), seats: vec![seat] }] };
-        let mut map =
-            SeatMap { name: "Hall".into(), categories: Vec::new(), sections: vec![stalls], areas: Vec::new() };
+        let mut map = SeatMap { name: "Hall".into(), sections: vec![stalls], ..SeatMap::default() };
         let added = map.add_seat(["Stalls", "B", "1"], CategoryId(0), 0).expect("the seat is new");
         let wanted = SeatCriteria { quantity: 1, section: Some(0), ..SeatCriteria::default() };
         assert_eq!(SeatSearch::new(&map, |it| it == added, false).find_together(wanted), Some(vec![added]));
