@@ -2,7 +2,7 @@
 //! cannot carry them, because its text is replicated.
 
 use crate::bounds::Bounds;
-use crate::identity_store::{account_store, changes, restore, roster};
+use crate::identity_store::{account_store, changes, credits, restore, roster};
 use crate::shard::identity::{gates, guest_merge};
 use crate::shard::{orders, seat_state};
 
@@ -63,6 +63,8 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "texts of a profile" => crate::PROFILE_TEXTS_MAX,
         "token keys" => crate::directory::keys::KEYS_MAX,
         "transactions of the order" => bounds.transactions_max,
+        "unmatched credits" => credits::CREDITS_MAX,
+        "unmatched credits of the organisation" => credits::OPEN_CREDITS_MAX,
         "unmatched payments" => restore::UNMATCHED_PAYMENTS_MAX,
         "users" => bounds.users_max,
         "venues" => bounds.venues_max,

@@ -147,7 +147,8 @@ pub struct ArrivedInput {
     #[schema(max_length = 200)]
     pub note: Option<String>,
     /// The id of the matching bank statement line. Prevents that line from being booked again. To book only a part
-    /// of the line, send its `splitId`.
+    /// of the line, send its `splitId`. With either id, a transfer of the same amount that was recorded by hand counts
+    /// as this line. With the `unbookedId`, the line is always a further payment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub line_id: Option<String>,
 }

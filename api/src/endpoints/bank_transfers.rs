@@ -2,7 +2,7 @@
 
 use crate::bodies::money::{ArrivedInput, OwnRefundInput, TransferTermsBody, TransferTermsInput};
 use crate::bodies::orders::OrderBody;
-use crate::bodies::statements::StatementImportBody;
+use crate::bodies::statements::{CreditActionInput, StatementImportBody, UnmatchedCreditList};
 use crate::code::Code;
 use crate::endpoint::ParameterType::{Flag, Number, OneOf, Text};
 use crate::endpoint::{Endpoint, Raw, Tag, endpoints, query};
@@ -55,7 +55,7 @@ endpoints!(
     /// Imports a bank statement, booking each transfer once.
     ///
     /// Send the file as the raw body: CAMT.053, MT940, a ZIP of these, or CSV, at most 16 MiB and 20,000 lines.
-    /// Importing it again is safe. Ambiguous lines are returned but not booked, and `lines` accounts for every line and
+    /// Importing it again is safe. Lines that are not booked become unmatched credits, and `lines` accounts for every line and
     /// file. For a CSV file, the parameters override what is detected. Without any, the mapping saved on the statement
     /// page applies. Columns are counted from 1, and 0 means that there is none.
     pub static LOAD_STATEMENT: Endpoint<(), Raw, StatementImportBody> = Endpoint::post("/api/v1/statements")
@@ -78,7 +78,33 @@ endpoints!(
         ])
         .takes_file()
         .returns(200, "The result for each line")
-        .errors(&[Code::UnreadableFile, Code::OutOfBounds]);
+        .errors(&[Code::UnreadableFile, Code::OutOfBounds, Code::AtCapacity]);
+
+    /// Lists the credits of imported statements that are not booked in full.
+    ///
+    /// To match one to an order, send its `unbookedId` to `confirmTransfer`. A credit leaves the list when it is booked
+    /// in full, and comes back if one of its transfers is reversed.
+    pub static LIST_UNMATCHED_CREDITS: Endpoint<(), (), UnmatchedCreditList> =
+        Endpoint::get("/api/v1/unmatched-credits")
+            .for_organisation(Scope::Money)
+            .parameters(&[
+                query("status", OneOf(&["open", "closed"]), "Default `open`."),
+                query("limit", Number(1, 200), "The page size. Default 100."),
+                query("cursor", Text, "The `nextCursor` of the previous page."),
+            ])
+            .returns(200, "A page of credits")
+            .errors(&[Code::OutOfBounds]);
+
+    /// Returns, dismisses, reopens, erases or deletes unmatched credits.
+    ///
+    /// The action applies to all of the credits or to none. Repeating it changes nothing. No money is moved.
+    pub static CHANGE_UNMATCHED_CREDITS: Endpoint<(), CreditActionInput, ()> =
+        Endpoint::post("/api/v1/unmatched-credits/actions")
+            .for_organisation(Scope::Money)
+            .audited_as("credits")
+            .takes(|| json!({"action": "dismiss", "credits": [{"lineId": "line_5f1c0e6b9a2d4c7e8b3a1d0f6e9c2b4a"}]}))
+            .returns_empty(204, "Done")
+            .errors(&[Code::OutOfBounds, Code::AtCapacity]);
 
     /// Records a refund that was paid manually.
     ///

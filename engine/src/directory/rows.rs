@@ -55,6 +55,7 @@ const TABLES: Schema<Directory> = Schema(&[
     table!(0xc2, tours.last_number),
     table!(0xd0, roster.key_owners.owners),
     table!(0xd1, roster.key_owners.reviews),
+    table!(0xd8, roster.credits.all),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE.and(&group_state::TABLES).and(&TABLES);

@@ -20,6 +20,7 @@ impl Directory {
                 keys: &self.keys,
                 keys_version,
                 has_organisation,
+                has_job: &|organisation, job| self.jobs.contains_key(&[organisation.0, job]),
             },
         )?;
         if let StaffCommand::RotateKeys(args) = command {
@@ -48,6 +49,7 @@ impl Directory {
             keys: &self.keys,
             keys_version,
             has_organisation: &|_| true,
+            has_job: &|_, _| true,
         };
         let name_of =
             |organisation| self.organisations.get(&organisation).map(|it| it.name.clone()).unwrap_or_default();

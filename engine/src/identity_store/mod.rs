@@ -1,9 +1,10 @@
 //! The state behind [`identity`](crate::identity). Shards have an `account_store`, which `changes` modifies. The
-//! directory has the `roster`, with `audit_log`, `key_owners`, `restore` and `suppression`.
+//! directory has the `roster`, with `audit_log`, `credits`, `key_owners`, `restore` and `suppression`.
 
 pub(crate) mod account_store;
 mod audit_log;
 pub(crate) mod changes;
+pub(crate) mod credits;
 mod key_owners;
 pub(crate) mod restore;
 pub(crate) mod roster;

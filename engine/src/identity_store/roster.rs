@@ -1,6 +1,7 @@
 //! The directory's identity state: teams, audit logs, signing keys and erasure tombstones.
 
 use super::audit_log::AuditLog;
+use super::credits::Credits;
 use super::key_owners::{KeyOwners, infer_owners};
 use super::restore::RestoreRecords;
 use super::suppression::SuppressionList;
@@ -35,6 +36,8 @@ pub(crate) struct DirectoryContext<'a> {
     pub(crate) keys: &'a [TokenKey],
     pub(crate) keys_version: u64,
     pub(crate) has_organisation: &'a dyn Fn(OrganisationId) -> bool,
+    /// Whether the organisation has an unfinished job with this number.
+    pub(crate) has_job: &'a dyn Fn(OrganisationId, u64) -> bool,
     pub(crate) rules: crate::Rules,
 }
 
@@ -67,6 +70,7 @@ pub(crate) struct Roster {
     memberships: BTreeSet<(UserId, OrganisationId)>,
     pub(crate) restore: RestoreRecords,
     pub(crate) suppressions: SuppressionList,
+    pub(crate) credits: Credits,
 }
 
 /// The action and detail that a change writes to the audit log.
@@ -171,6 +175,13 @@ impl Roster {
                 self.key_owners.announce_review(organisation, requested_at);
                 return Ok(Outcome::Done);
             }
+            &StaffCommand::SaveCredits(organisation, job, _) | &StaffCommand::DeleteCredits(organisation, job, _)
+                if !(context.has_job)(organisation, job) =>
+            {
+                return Err(Refusal::VersionMismatch { expected: job, actual: 0 });
+            }
+            StaffCommand::SaveCredits(organisation, _, credits) => return self.credits.save(*organisation, credits),
+            StaffCommand::DeleteCredits(organisation, _, lines) => return self.credits.delete(*organisation, lines),
             StaffCommand::FixAccountGroups => {
                 let common = self.common();
                 let groups = [common.account_groups, context.groups].into_iter().find(|groups| *groups > 0);
@@ -403,6 +414,10 @@ impl Roster {
                 false => infer_owners(organisation, team(organisation), &self.audit_log, context.now),
             }),
             StaffQuery::KeyReviews => StaffAnswer::KeyReviews(self.key_owners.due_reviews()),
+            StaffQuery::Credits(organisation, lines) => StaffAnswer::Credits(self.credits.find(*organisation, lines)),
+            &StaffQuery::CreditPage { organisation, is_open, after, limit } => {
+                StaffAnswer::CreditPage(self.credits.page(organisation, is_open, after, limit))
+            }
             StaffQuery::Restore => StaffAnswer::Restore(self.restore.status()),
             &StaffQuery::SuspendedKeys(organisation) => {
                 StaffAnswer::SuspendedKeys(self.restore.suspended_keys(organisation))
@@ -434,6 +449,7 @@ impl Roster {
         self.pending_erasures.extend(self.erasures.iter().filter(|(_, erasure)| !erasure.is_done).map(|(&key, _)| key));
         self.audit_log.finish_load();
         self.suppressions.finish_load();
+        self.credits.finish_load();
     }
 }
 

@@ -2,6 +2,7 @@
 //! state, and a refused command must not change any row.
 
 mod accounts;
+mod credits;
 mod golden;
 mod key_owners;
 mod restore;
@@ -33,6 +34,23 @@ pub(crate) fn registration(number: u128, email: &str) -> Registration {
 pub(crate) fn unmatched_payment() -> UnmatchedPayment {
     let amount = Money { amount: 5, currency: Currency(*b"EUR") };
     UnmatchedPayment { account: "a".into(), reference: "r".into(), order: OrderId(7), amount, begun_at: Timestamp(3) }
+}
+
+pub(crate) fn unmatched_credit(line: u128) -> UnmatchedCredit {
+    UnmatchedCredit {
+        line,
+        day: 9,
+        amount: Money { amount: 5, currency: Currency(*b"EUR") },
+        is_open: true,
+        returned: 1,
+        dismissed: 2,
+        recalled: vec![RecalledTransfer { payment: PaymentId(3), amount: 1 }],
+        orders: vec![OrderId(7)],
+        reason: "r".into(),
+        is_currency_assumed: true,
+        is_erased: false,
+        details: Some(CreditDetails { payer: "p".into(), iban: Some("i".into()), text: "t".into() }),
+    }
 }
 
 pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {

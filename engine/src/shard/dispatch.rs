@@ -1,6 +1,7 @@
 //! Routes each command to the method of its name, which is in the folder of its feature.
 
 use super::Shard;
+use super::payments::transfers::Pairing;
 use crate::group_state::Events;
 use crate::{Outcome, Refusal, ShardCommand};
 
@@ -70,7 +71,7 @@ impl Shard {
             ShardCommand::AcquirePollLease(args) => self.acquire_poll_lease(args),
             ShardCommand::OfferTransfer(args) => self.offer_transfer(args, events),
             ShardCommand::AwaitTransfer(args) => self.await_transfer(args, events),
-            ShardCommand::RecordTransfer(args) => self.record_transfer(args, events),
+            ShardCommand::RecordTransfer(args) => self.record_transfer(args, Pairing::WithManualTransfer, events),
             ShardCommand::RecordOwnRefund(args) => self.record_own_refund(args, events),
             ShardCommand::LeaseSink(args) => self.lease_sink(args),
             ShardCommand::AcknowledgeLeased(args) => self.acknowledge_leased(args),
@@ -116,7 +117,10 @@ impl Shard {
             ShardCommand::CreateOrder(args) => self.create_order(args, events),
             ShardCommand::CorrectEmail(args) => self.correct_email(args, events),
             ShardCommand::AmendOrder(args) => self.amend_order(args, events),
-            ShardCommand::BookStatementLine(args) => self.book_statement_line(args, events),
+            ShardCommand::BookStatementLine(args) => {
+                self.book_statement_line(args, Pairing::WithManualTransfer, events)
+            }
+            ShardCommand::BookSeparateTransfer(args) => self.book_statement_line(args, Pairing::Never, events),
             ShardCommand::FenceBookings(args) => Ok(self.fence_bookings(args)),
             ShardCommand::ChangeTour(args) => self.change_tour(args, events),
             ShardCommand::ChangeSettings(args) => self.change_settings(args, events),

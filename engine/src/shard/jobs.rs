@@ -1,6 +1,8 @@
-//! `ApplyChanges`, `BookStatementLine` and `FenceBookings`: commands that carry a job's number as a fencing token.
+//! `ApplyChanges`, `BookStatementLine`, `BookSeparateTransfer` and `FenceBookings`: commands that carry a job's number
+//! as a fencing token.
 
 use super::Shard;
+use super::payments::transfers::Pairing;
 use crate::group_state::Events;
 use crate::{
     ApplyChanges, BookStatementLine, Event, FenceBookings, Outcome, QueueState, Refusal, Sale, ShowtimeChange,
@@ -108,13 +110,14 @@ impl Shard {
     pub(super) fn book_statement_line(
         &mut self,
         args: &BookStatementLine,
+        pairing: Pairing,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         if let Some(&fence) = self.booking_fences.get(&args.organisation).filter(|fence| args.job <= **fence) {
             return Err(Refusal::VersionMismatch { expected: args.job, actual: fence });
         }
 
-        self.record_transfer(&args.transfer, events)
+        self.record_transfer(&args.transfer, pairing, events)
     }
 
     pub(super) fn fence_bookings(&mut self, args: &FenceBookings) -> Outcome {

@@ -82,6 +82,11 @@ const MESSAGES: &[(&str, &str)] = &[
     ("token keys", "a cluster can have at most {max} token keys: retire one"),
     ("tours", "a cluster can have at most {max} tours: use another cluster"),
     ("transactions of the order", "an order can have at most {max} transactions: settle the rest outside the order"),
+    ("unmatched credits", "a cluster can store at most {max} unmatched credits: delete some that are closed"),
+    (
+        "unmatched credits of the organisation",
+        "an organisation can have at most {max} unmatched credits: match, return or dismiss some",
+    ),
     ("unmatched payments", "a cluster can list at most {max} unmatched payments: compare the rest by hand"),
     ("unsubscribed addresses", "a cluster can record at most {max} unsubscriptions: contact the organiser"),
     ("users", "a cluster can have at most {max} users: use another cluster"),

@@ -29,6 +29,12 @@ impl Model {
             DirectoryQuery::NodeNames,
             DirectoryQuery::Placements,
             DirectoryQuery::Staff(StaffQuery::Keys),
+            DirectoryQuery::Staff(StaffQuery::CreditPage {
+                organisation: OrganisationId(1),
+                is_open: true,
+                after: None,
+                limit: 2,
+            }),
             DirectoryQuery::Staff(StaffQuery::Memberships(UserId(1))),
             DirectoryQuery::Events(EventFilter::default()),
             DirectoryQuery::Events(random_filter(dice)),

@@ -22,6 +22,9 @@ impl Model {
                 keys: &self.keys,
                 keys_version,
                 has_organisation,
+                has_job: &|organisation, job| {
+                    self.jobs.iter().any(|it| it.organisation == organisation && it.number == job)
+                },
             },
         )?;
         if let StaffCommand::RotateKeys(args) = &**args {
@@ -40,6 +43,7 @@ impl Model {
             keys: &self.keys,
             keys_version: self.keys_version,
             has_organisation: &|_| true,
+            has_job: &|_, _| true,
         };
         let name_of = |organisation: OrganisationId| self.organisations[organisation.0 as usize - 1].name.clone();
         let is_operator = |it: &&PutSignIn| it.role == Role::Admin && it.organisation.is_none();

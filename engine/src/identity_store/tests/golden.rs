@@ -101,18 +101,21 @@ let erasure = Erasure::Account(user);
             PutOperatorKey(private.clone(), public), RotateKeys(key_rotation(7, Some(Millis(8)))),
             Resume(PausedActivity::Email), RecordUnmatchedPayment(organisation, unmatched_payment()), ResolveUnmatchedPayment(organisation, 7),
             SetSuppressed(Suppression::Bounced(exact), true), AnnounceKeyReview(organisation, at),
+            SaveCredits(organisation, 7, vec![unmatched_credit(8)]), DeleteCredits(organisation, 7, vec![8]),
         ]) },
         { use StaffQuery::*; format_all_variants([
             AccountGroups, Keys, OperatorKey, OperatorSession(7), Team(organisation), Excerpt(organisation, Some(user), Some(7)), Memberships(user),
             AuditEntries { organisation, before: 7, subject: Some(text()), limit: 8 }, TeamSummaries, Erasures(Some((at, erasure)), true),
             Restore, SuspendedKeys(organisation), UnmatchedPayments(organisation), IsSuppressed(Suppression::Unsubscribed(organisation, exact)),
             KeyOwners(organisation), KeyReviews,
+            Credits(organisation, vec![8]), CreditPage { organisation, is_open: true, after: Some((7, 8)), limit: 9 },
         ]) },
         { use StaffAnswer::*; format_all_variants([
             AccountGroups(7), Keys(Box::new(keys)), OperatorKey(Some(private)), OperatorSession(Some(at)), Team(Box::default()),
             Memberships(vec![(organisation, text(), rank)]), AuditEntries(vec![]), TeamSummaries([(organisation, summary)].into()), Erasures(vec![(at, erasure)]),
             Restore(Some(RestoreStatus::new(at, Timestamp(4)))), SuspendedKeys(vec![7]), UnmatchedPayments(vec![]), IsSuppressed(true),
             KeyOwners([(7, KeyOwner::Former)].into()), KeyReviews(vec![(organisation, at)]),
+            Credits(vec![]), CreditPage(crate::CreditPage { credits: vec![], has_more: true, total: 7 }),
         ]) },
         // These values are the lookup keys of stored data.
         vec![format!("{:x} {:x} {:x} {:x}", AddressKey::of_mail("A+x@b").0, AddressKey::of_login("i", "s").0, ExactAddress::of("A+x@b").0, account_id(1).0)],

@@ -242,6 +242,9 @@ pub enum ShardCommand {
     ChangeTour(Box<crate::ChangeTour>),
     /// See [`ChangeSettings`](crate::ChangeSettings).
     ChangeSettings(Box<crate::ChangeSettings>),
+    /// Like [`BookStatementLine`](crate::BookStatementLine), but the line is a payment of its own even if staff have
+    /// recorded a transfer of the same amount by hand.
+    BookSeparateTransfer(Box<crate::BookStatementLine>),
 }
 
 impl ShardCommand {
@@ -281,7 +284,9 @@ impl ShardCommand {
     pub(crate) fn fingerprinted_part(&self) -> Option<Self> {
         match self {
             Self::CreateOrder(args) => Some(args.placement()),
-            Self::BookStatementLine(args) => Some(Self::RecordTransfer(args.transfer.clone())),
+            Self::BookStatementLine(args) | Self::BookSeparateTransfer(args) => {
+                Some(Self::RecordTransfer(args.transfer.clone()))
+            }
             // A retry finds the phases moved, and so sends the command without them.
             Self::AmendSale(args) => args.without_phases(),
             Self::ChangeSettings(args) => Some(Self::ChangeSettings(Box::new(args.without_expectations()))),
@@ -302,6 +307,7 @@ impl ShardCommand {
             }
             Self::RaiseLevel(args) => (Sender::Operator, args.needs()),
             Self::SetLimits(_) => (Sender::Operator, Needs::level(1)),
+            Self::PutRehearsal(args) if !args.seat_map.shapes.is_empty() => (Sender::Operator, args.seat_map.needs()),
             Self::PutRehearsal(_) => (Sender::Operator, Needs::level(4)),
             Self::CreateShowtime(args) => (Sender::Any, args.seat_map.needs()),
             Self::CorrectEmail(args) if args.options.contains(&crate::CorrectionOption::KeepCodes) => {
@@ -423,7 +429,7 @@ impl ShardCommand {
             | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
             Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
             Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
-            Self::ChangeSettings(_) => (Sender::Any, Needs::level(7)),
+            Self::ChangeSettings(_) | Self::BookSeparateTransfer(_) => (Sender::Any, Needs::level(7)),
         }
     }
 }

@@ -8,6 +8,7 @@
 
 pub(crate) mod account;
 pub(crate) mod account_details;
+mod credits;
 mod eligibility;
 mod keys;
 mod notice;
@@ -16,6 +17,7 @@ mod team;
 
 pub use account::*;
 pub use account_details::AccountDetails;
+pub use credits::*;
 pub use eligibility::*;
 pub use keys::*;
 pub use notice::*;

@@ -252,12 +252,18 @@ pub enum StaffCommand {
     SetSuppressed(crate::Suppression, bool),
     /// Records that an organisation's admins were asked to review their keys, for the request made at this time.
     AnnounceKeyReview(OrganisationId, Timestamp),
+    /// Stores up to 200 credits, replacing those of the same lines. The number is that of the exclusive job in which
+    /// the sender read them. Once that job has ended, the command is refused with `VersionMismatch`.
+    SaveCredits(OrganisationId, u64, Vec<crate::UnmatchedCredit>),
+    /// Deletes the credits of up to 200 lines, within a job like `SaveCredits`. Idempotent.
+    DeleteCredits(OrganisationId, u64, Vec<u128>),
 }
 
 impl StaffCommand {
     /// The level that introduced the command.
     pub(crate) fn level(&self) -> crate::Level {
         match self {
+            Self::SaveCredits(..) | Self::DeleteCredits(..) => 7,
             Self::AnnounceKeyReview(..) | Self::Team(_, _, TeamChange::RemoveKeepingKeys(_)) => 7,
             Self::Resume(_)
             | Self::SetSuppressed(..)
@@ -315,6 +321,10 @@ pub enum StaffAnswer {
     KeyOwners(BTreeMap<u64, KeyOwner>),
     /// Each organisation, with the time at which a key last lost its owner.
     KeyReviews(Vec<(OrganisationId, Timestamp)>),
+    /// The credits that were found.
+    Credits(Vec<crate::UnmatchedCredit>),
+    /// A page of credits.
+    CreditPage(crate::CreditPage),
 }
 
 /// An entry of the suppression list.

@@ -178,6 +178,19 @@ queries! {
         KeyOwners(organisation: OrganisationId) as GetKeyOwners => KeyOwners: BTreeMap<u64, KeyOwner>;
         /// Up to 100 organisations whose admins must still be asked to review their keys.
         KeyReviews as GetKeyReviews => KeyReviews: Vec<(OrganisationId, Timestamp)>;
+        /// The stored credits of up to 200 statement lines.
+        Credits(organisation: OrganisationId, lines: Vec<u128>) as GetCredits => Credits: Vec<crate::UnmatchedCredit>;
+        /// A page of an organisation's credits, oldest first.
+        CreditPage {
+            /// The organisation.
+            organisation: OrganisationId,
+            /// Selects the open or the closed credits.
+            is_open: bool,
+            /// The day and line of the last credit of the previous page.
+            after: Option<(u32, u128)>,
+            /// The page size, at most 200.
+            limit: u32,
+        } as GetCreditPage => CreditPage: crate::CreditPage;
     }
 }
 

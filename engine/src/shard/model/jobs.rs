@@ -28,10 +28,14 @@ impl Model {
                 let mut after = self.clone();
                 after.amend_order(args).inspect(|_| *self = after)
             }
-            ShardCommand::BookStatementLine(args) => {
+            ShardCommand::BookStatementLine(args) | ShardCommand::BookSeparateTransfer(args) => {
                 match self.jobs.fences.iter().filter(|it| it.organisation == args.organisation).map(|it| it.job).max() {
                     Some(actual) if actual >= args.job => Err(Refusal::VersionMismatch { expected: args.job, actual }),
-                    _ => self.execute(&ShardCommand::RecordTransfer(args.transfer.clone())),
+                    _ => {
+                        let may_pair = matches!(command, ShardCommand::BookStatementLine(_));
+                        let mut after = self.clone();
+                        after.record_transfer(&args.transfer, may_pair).inspect(|_| *self = after)
+                    }
                 }
             }
             ShardCommand::FenceBookings(args) => {

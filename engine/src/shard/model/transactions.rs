@@ -29,7 +29,7 @@ impl Model {
             ShardCommand::SetTransferDeadline(args) => after.set_transfer_deadline(args),
             ShardCommand::ReverseEntry(args) => after.reverse_entry(args, false),
             ShardCommand::ParkRefund(args) => after.park_refund(args),
-            ShardCommand::RecordTransfer(args) => after.record_transfer(args),
+            ShardCommand::RecordTransfer(args) => after.record_transfer(args, true),
             ShardCommand::RecordOwnRefund(args) => after.record_own_refund(args),
             _ => return Ok(None),
         }?;
@@ -331,7 +331,7 @@ impl Model {
         self.find(order, self.due_refunds.get(&order)?.refund).filter(Transaction::is_under_way)
     }
 
-    fn record_transfer(&mut self, args: &RecordTransfer) -> Result<Outcome, Refusal> {
+    pub(super) fn record_transfer(&mut self, args: &RecordTransfer, may_pair: bool) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 1)?;
         check_len("line", &args.line, 0, 255)?;
         check_text_len("memo", &args.memo, 0, 200)?;
@@ -354,6 +354,7 @@ impl Model {
         let confirmed = transfers.into_iter().find(|it| (it.state, &*it.reference, it.amount) == (Done, "", amount));
         if let Some(it) = confirmed
             && !by_hand
+            && may_pair
         {
             self.store(order, Transaction { reference: args.line.clone(), ..it.clone() })?;
             return Ok(Outcome::PaymentKnown { payment: it.id, order: before });

@@ -8,7 +8,7 @@
 //! therefore emits `payments.refund.due`, which no later event retracts.
 //!
 //! The engine keeps the id of each bank statement line, so that it is booked once. A line with the amount of a manually
-//! confirmed transfer counts as that transfer. A line with another amount is left to staff.
+//! confirmed transfer counts as that transfer, unless `BookSeparateTransfer` books it.
 //!
 //! Transfers, and payments whose account cannot refund, stay due until staff record a manual refund. That is refused
 //! while a provider has accepted the refund, and for a day while the provider has not responded.
@@ -27,6 +27,14 @@ use crate::{
 
 /// How long a refund request without a provider response blocks a manual refund by the organisation.
 const PROVIDER_REFUND_TIMEOUT: Millis = Millis(24 * 60 * 60 * 1_000);
+
+/// Whether a statement line may stand for a transfer that staff recorded by hand.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Pairing {
+    /// The first manual transfer of the same amount gets the line's reference, and no money is added.
+    WithManualTransfer,
+    Never,
+}
 
 fn succeeded(args: &RecordOwnRefund) -> RecordRefund {
     RecordRefund { order: args.order, refund: args.refund, outcome: PaymentOutcome::Succeeded, amount: args.amount }
@@ -96,7 +104,12 @@ impl Shard {
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
     }
 
-    pub(crate) fn record_transfer(&mut self, args: &RecordTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn record_transfer(
+        &mut self,
+        args: &RecordTransfer,
+        pairing: Pairing,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 1)?;
         check_text("line", &args.line, 0, REFERENCE_LEN_MAX)?;
         check_memo(self.state.rules(), &args.memo)?;
@@ -121,7 +134,8 @@ impl Shard {
             return Err(Refusal::PaymentIdReused);
         }
         let is_confirmed = |it: &&Transaction| it.state == TransactionState::Done && it.reference.is_empty();
-        if let Some(confirmed) = transfers.find(|it| has_line && is_confirmed(it) && it.amount == args.amount).cloned()
+        let may_pair = has_line && pairing == Pairing::WithManualTransfer;
+        if let Some(confirmed) = transfers.find(|it| may_pair && is_confirmed(it) && it.amount == args.amount).cloned()
         {
             let outcome = known(confirmed.id);
             self.put_transaction(id, Transaction { reference: args.line.clone(), ..confirmed });

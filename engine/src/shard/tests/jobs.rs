@@ -57,6 +57,20 @@ fn fenced_job_books_nothing() {
 }
 
 #[test]
+fn separate_transfer_is_not_paired_with_an_equal_manual_one() {
+    check(expect![[r#"
+        0s org sale passthrough             => created 1
+        1s ann hold A1 A2                   => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1                     => o1 pendingPayment until 601s: A1 A2, 10000
+        2s org transfer o1 p1 10000         => o1 completed: A1 A2, 10000, captured 10000
+        3s org bookseparate p2 10000 line=a => o1 completed: A1 A2, 10000, captured 20000, due 10000
+        4s org bookseparate p3 10000 line=a => p2 known, o1 completed: A1 A2, 10000, captured 20000, due 10000
+        5s org transfer o1 p4 10000 line=a  => p2 known, o1 completed: A1 A2, 10000, captured 20000, due 10000
+        6s org transfer o1 p5 10000 line=b  => p1 known, o1 completed: A1 A2, 10000, captured 20000, due 10000
+    "#]]);
+}
+
+#[test]
 fn free_order_is_complete_at_once() {
     check(expect![[r#"
         0s org sale passthrough => created 1

@@ -1,7 +1,7 @@
 //! The command that changes teams and keys.
 
 use super::*;
-use crate::identity_store::tests::{api_key, key_rotation, unmatched_payment};
+use crate::identity_store::tests::{api_key, key_rotation, unmatched_credit, unmatched_payment};
 
 pub(super) fn entries() -> Vec<Entry> {
     let erasure = Erasure::Account(ADMIN);
@@ -73,6 +73,15 @@ fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand
                 0 => StaffCommand::Resume(PausedActivity::Email),
                 1 => StaffCommand::ResolveUnmatchedPayment(organisation, payment.id()),
                 _ => StaffCommand::RecordUnmatchedPayment(organisation, payment),
+            });
+        }
+        24 if let Some(job) = model.jobs.last() => {
+            let line = dice.below(3).into();
+            let number = job.number + u64::from(dice.one_in(8));
+            let credit = UnmatchedCredit { is_open: id == 0, is_erased: dice.one_in(4), ..unmatched_credit(line) };
+            return staff(match dice.below(4) {
+                0 => StaffCommand::DeleteCredits(job.organisation, number, vec![line]),
+                _ => StaffCommand::SaveCredits(job.organisation, number, vec![credit]),
             });
         }
         _ => TeamChange::Conclude(dice.below(9), dice.pick(&[None, Some(vec![email])])),

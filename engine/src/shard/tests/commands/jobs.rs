@@ -5,7 +5,14 @@ use super::*;
 const ORGANISATION: OrganisationId = OrganisationId(1);
 
 pub(super) fn entries() -> Vec<Entry> {
-    vec![apply_changes(), create_order(), correct_email(), book_statement_line(), fence_bookings()]
+    vec![
+        apply_changes(),
+        create_order(),
+        correct_email(),
+        book_statement_line(),
+        book_separate_transfer(),
+        fence_bookings(),
+    ]
 }
 
 /// A random instance of another command.
@@ -287,6 +294,38 @@ fn book_statement_line() -> Entry {
         weight: 10,
         may_have_effect: |model, _| !model.orders.is_empty(),
         generate: |dice, model, of| book(dice.below(6), generate("RecordTransfer", dice, model, of)),
+    }
+}
+
+fn book_separate_transfer() -> Entry {
+    fn separate(job: u64, transfer: ShardCommand) -> ShardCommand {
+        let ShardCommand::BookStatementLine(args) = book(job, transfer) else { unreachable!("another command") };
+        ShardCommand::BookSeparateTransfer(args)
+    }
+    fn line(payment: u64, amount: i64, reference: &str) -> ShardCommand {
+        separate(7, transactions::record_transfer_command(ORDER, payment, eur(amount), reference))
+    }
+    Entry {
+        verb: "bookseparate",
+        read: |Line { words, .. }| line(parse_payment_id(words[0]).0, words[1].parse().unwrap(), option(words, "line")),
+        samples: vec![(10_535, line(7, 10_000, "line"))],
+        valid_cases: vec![(line(7, 10_000, ""), no_setup)],
+        refusal_cases: |_| {
+            vec![
+                row!(BookSeparateTransfer, "OutOfBounds", |args| args.transfer.amount.amount = 0),
+                row!(BookSeparateTransfer, "NoSuchOrder", |args| args.transfer.order = OrderId::new(GROUP, 9)),
+                exclusive_with(
+                    row!(BookSeparateTransfer, "VersionMismatch", "5s org fence 7", |_ask| {}),
+                    &["OutOfBounds", "NoSuchOrder"],
+                ),
+                row!(BookSeparateTransfer, "WrongOrderState", "5s eve pay o1 p1 ok 10000", |_ask| {}),
+                row!(BookSeparateTransfer, "PaymentIdReused", "5s eve pay o1 p7 no 10000", |_ask| {}),
+                with_setup(row!(BookSeparateTransfer, "AtCapacity", |_ask| {}), transactions::fill_transactions),
+            ]
+        },
+        weight: 5,
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, model, of| separate(dice.below(6), generate("RecordTransfer", dice, model, of)),
     }
 }
 
