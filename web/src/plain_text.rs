@@ -2,7 +2,7 @@
 
 use crate::texts::Texts;
 use crate::times::Local;
-use crate::views::{Moment, Money, SeatName};
+use crate::views::{Moment, Money, SeatMark, SeatName};
 use crate::{Language, formats};
 use std::sync::LazyLock;
 
@@ -36,8 +36,18 @@ impl Words {
     }
 
     /// Formats a seat: `Stalls, row H, seat 7`.
-    pub fn seat(self, SeatName { section, row, seat }: &SeatName) -> String {
+    pub fn seat(self, SeatName { section, row, seat, .. }: &SeatName) -> String {
         self.say("seat-name", &[("section", section), ("row", row), ("seat", seat)])
+    }
+
+    /// Formats a seat's marks: `Wheelchair space · Restricted view`. `None` if it has none.
+    pub fn seat_marks(self, name: &SeatName) -> Option<String> {
+        let label = |mark: &SeatMark| match mark {
+            SeatMark::Wheelchair => self.word("pass-wheelchair"),
+            SeatMark::Companion => self.word("pass-companion"),
+            SeatMark::Restricted => self.word("pass-restricted"),
+        };
+        (!name.marks.is_empty()).then(|| name.marks.iter().map(label).collect::<Vec<_>>().join(" · "))
     }
 
     /// Formats an amount: `€95.50`.

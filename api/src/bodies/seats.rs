@@ -49,6 +49,10 @@ pub struct CompactSeats {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub changes: Option<BTreeMap<String, Vec<u32>>>,
+    /// In the live stream's deltas: the `termsVersion` of the queue's status. When it changes, read the prices from there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub terms_version: Option<String>,
     /// Availability, keyed by area name. If `since` is set, only changed areas are listed.
     pub areas: BTreeMap<String, AreaStates>,
 }

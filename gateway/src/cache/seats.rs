@@ -52,6 +52,10 @@ pub(crate) struct Seats {
     compact: Option<CachedBody>,
     /// The history and sequence of the last message in the live stream.
     live: (u64, Sequence),
+    /// The version of the prices and other terms, which the live stream announces.
+    terms_version: Option<u32>,
+    /// Whether that version has changed since the stream's last message.
+    has_new_terms: bool,
 }
 
 /// A rendered body, and the state that it shows.
@@ -93,6 +97,8 @@ impl Seats {
             full: None,
             compact: None,
             live: (history, 0),
+            terms_version: None,
+            has_new_terms: false,
         };
         seats.set(view);
         seats
@@ -275,7 +281,7 @@ impl Seats {
         }
         let changed = self.changed_after(since.sequence);
         let text = if media == Media::CompactSeats {
-            self.write_changes_compact(since.sequence, &changed)
+            self.write_changes_compact(since.sequence, &changed, None)
         } else {
             let len = changed.len() * 32 + 512;
             self.write(Some(since.sequence), changed.into_iter(), len)
@@ -294,6 +300,12 @@ impl Seats {
         self.live = (self.history, self.sequence);
     }
 
+    /// Records the version of the terms. Returns whether the live stream has to announce a change.
+    pub(crate) fn set_terms_version(&mut self, version: u32) -> bool {
+        self.has_new_terms |= self.terms_version.replace(version).is_some_and(|before| before != version);
+        self.has_new_terms
+    }
+
     /// The next message of the live stream: what changed since the last one, or all seats if that is not known. `None`
     /// if nothing changed, unless `is_due`.
     pub(crate) fn next_live(&mut self, is_due: bool) -> Option<RenderedSeats> {
@@ -303,10 +315,12 @@ impl Seats {
             return Some(self.render_all(Media::CompactSeats, self.sequence, Duration::ZERO));
         }
         let changed = self.changed_after(since);
+        let is_due = is_due || self.has_new_terms;
         if !is_due && changed.is_empty() && !self.areas_changed.iter().any(|&changed| changed > since) {
             return None;
         }
-        let message = self.rendered(self.sequence, self.write_changes_compact(since, &changed));
+        let message = self.rendered(self.sequence, self.write_changes_compact(since, &changed, self.terms_version));
+        self.has_new_terms = false;
         self.begin_live();
         Some(message)
     }

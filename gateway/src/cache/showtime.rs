@@ -384,6 +384,14 @@ impl Showtime {
         }
     }
 
+    /// Lets the live stream announce the current version of the terms. While the status is unavailable, it keeps the last.
+    pub(crate) async fn refresh_live_terms(self: &Arc<Self>) {
+        let Ok(status) = self.status().await else { return };
+        if self.seats.lock().seats.as_mut().is_some_and(|seats| seats.set_terms_version(status.terms_version)) {
+            self.applied.notify_waiters();
+        }
+    }
+
     /// The next message of the live stream: see [`Seats::next_live`]. Waits for a change until `due`.
     pub(crate) async fn next_live(&self, due: Instant) -> Option<RenderedSeats> {
         loop {

@@ -27,6 +27,8 @@ use vestibule_engine::ShowtimeId;
 /// batched.
 const INTERVAL_MIN: Duration = Duration::from_millis(100);
 const INTERVAL_PER_CLIENT: Duration = Duration::from_micros(100);
+/// How often the stream looks for new prices.
+const TERMS_INTERVAL: Duration = Duration::from_secs(2);
 /// How long a client has to receive the close frame.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Clients send no messages; this is for the control frames of the protocol.
@@ -74,6 +76,22 @@ pub(crate) async fn watch(
 
 /// Writes changes for all clients, while there are any.
 async fn publish(showtime: Arc<Showtime>, readers: Sender<RenderedSeats>) {
+    tokio::select! {
+        biased;
+        () = follow_terms(&showtime) => {}
+        () = publish_seats(&showtime, readers) => {}
+    }
+}
+
+/// Reads the status once for all clients, because prices change without a seat changing, and some without any event.
+async fn follow_terms(showtime: &Arc<Showtime>) {
+    loop {
+        showtime.refresh_live_terms().await;
+        sleep(TERMS_INTERVAL).await;
+    }
+}
+
+async fn publish_seats(showtime: &Showtime, readers: Sender<RenderedSeats>) {
     while showtime.broadcasters.seats.has_subscribers(&readers) {
         if let Some(message) = showtime.next_live(Instant::now() + HEARTBEAT).await {
             // Sending fails only if all clients have left.

@@ -1,6 +1,6 @@
 //! An order's attachments: the ticket PDF, QR code images and the calendar entry.
 
-use crate::booking_details::{BookingDetails, Ticket};
+use crate::booking_details::{BookingDetails, Ticket, with_marks};
 use crate::error::ComposeError;
 use std::sync::Arc;
 use vestibule_documents::{Appointment, TicketDocument, TicketImages};
@@ -86,10 +86,7 @@ impl BookingDetails {
 
             Ok(vestibule_documents::Ticket {
                 count: words.say("email-pass-number", &[("number", &ticket.number)]),
-                place: ticket
-                    .accessibility_label
-                    .iter()
-                    .fold(ticket.place.clone(), |place, mark| format!("{place} ({mark})")),
+                place: with_marks(ticket.place.clone(), ticket.marks.as_deref()),
                 facts: facts.into_iter().filter_map(|(id, value)| Some((words.word(id), value.clone()?))).collect(),
                 code: code_of(ticket)?.to_owned(),
                 code_text: words.say("pass-code", &[("seat", &ticket.place)]),

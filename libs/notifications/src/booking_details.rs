@@ -10,7 +10,7 @@ use jiff::tz::{TimeZone, TimeZoneDatabase};
 use std::sync::Arc;
 use vestibule_documents::isolate;
 use vestibule_engine::{CategoryId, Money, OrderLines, OrderView, PassRules, Picture, Places, Timestamp};
-use vestibule_web::views::{self, Moment, SeatKind};
+use vestibule_web::views::{self, Moment};
 use vestibule_web::{Language, Words};
 
 /// A showtime and one buyer's order for it, ready for rendering.
@@ -67,8 +67,8 @@ pub(crate) struct Show {
 pub(crate) struct Ticket {
     pub(crate) number: String,
     pub(crate) place: String,
-    /// The label of a wheelchair space or companion seat.
-    pub(crate) accessibility_label: Option<String>,
+    /// The seat's marks, such as a restricted view.
+    pub(crate) marks: Option<String>,
     /// The name of the ticket type, unless it is the full price.
     pub(crate) type_name: Option<String>,
     /// What the holder must show at the door.
@@ -83,10 +83,10 @@ pub(crate) struct Ticket {
 }
 
 impl Ticket {
-    /// The accessibility label, the ticket type and its condition, in one line.
+    /// The seat's marks, the ticket type and its condition, in one line.
     pub(crate) fn labels(&self, words: Words) -> Option<String> {
         let validity = self.validity.as_ref().map(|it| format!("{}: {}", words.word("valid"), it.1));
-        let labels = [&self.accessibility_label, &self.type_name, &self.condition, &validity];
+        let labels = [&self.marks, &self.type_name, &self.condition, &validity];
         let labels: Vec<&str> = labels.into_iter().flatten().map(String::as_str).collect();
         (!labels.is_empty()).then(|| labels.join(" · "))
     }
@@ -171,11 +171,19 @@ pub(crate) fn place_of(pass_place: PassPlace, seating: &ShowtimeSeats, words: Wo
     let ShowtimeSeats { map, index, .. } = seating;
     match pass_place {
         PassPlace::Seat(seat) => {
-            let views::SeatName { section, row, seat: number } = seats::name_of(map, index, seat)?;
-            let name = views::SeatName { section: isolate(section), row: isolate(row), seat: isolate(number) };
+            let views::SeatName { section, row, seat: number, marks } = seats::name_of(map, index, seat)?;
+            let name = views::SeatName { section: isolate(section), row: isolate(row), seat: isolate(number), marks };
             Some((words.seat(&name), index.category(seat)?))
         }
         PassPlace::InArea(area, _) => map.area(area).map(|area| (isolate(area.name.clone()), area.category)),
+    }
+}
+
+/// A place's name, followed by its marks: `Stalls, row H, seat 7 (Restricted view)`.
+pub(crate) fn with_marks(place: String, marks: Option<&str>) -> String {
+    match marks {
+        Some(marks) => format!("{place} ({marks})"),
+        None => place,
     }
 }
 
@@ -184,7 +192,8 @@ pub(crate) fn place_names(places: &Places, seating: &ShowtimeSeats, words: Words
     let ShowtimeSeats { map, index, .. } = seating;
     let mut ids = places.seats.to_vec();
     ids.sort_by_cached_key(|&seat| seats::listed_at(map, index, seat));
-    let seats = ids.into_iter().filter_map(|seat| Some(words.seat(&seats::name_of(map, index, seat)?)));
+    let seats = ids.into_iter().filter_map(|seat| seats::name_of(map, index, seat));
+    let seats = seats.map(|name| with_marks(words.seat(&name), words.seat_marks(&name).as_deref()));
     let area = |&(area, quantity): &(_, u32)| Some(format!("{quantity} × {}", map.area(area)?.name));
     seats.chain(places.areas.iter().filter_map(area)).collect()
 }
@@ -202,9 +211,7 @@ pub(crate) fn tickets(
     passes.sort_by_cached_key(|it| seat_of(&it.pass).map(|seat| seats::listed_at(map, index, seat)));
     let ticket = |OrderPass { pass, number, line, .. }| {
         let (place, category) = place_of(pass.place, seating, words)?;
-        let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
-        let mark = kind
-            .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
+        let seat = seat_of(&pass).and_then(|seat| seats::name_of(map, index, seat));
         let text = |text: &String| (!text.is_empty()).then(|| isolate(text.clone()));
         let local = |at: Timestamp| Moment { millis: at.0 as i64, zone: info.schedule.venue.time_zone.clone() };
         let periods: Vec<_> =
@@ -214,7 +221,7 @@ pub(crate) fn tickets(
             place,
             validity: info.options.windows_of(category).next().map(|first| (first.from, periods.join("; "))),
             valid_until: info.options.windows_of(category).last().map(|it| it.until),
-            accessibility_label: mark,
+            marks: seat.and_then(|name| words.seat_marks(&name)),
             type_name: text(&line.type_name),
             condition: text(&line.condition),
             price: Some(words.money_column(&money_view(line.price))),
@@ -236,11 +243,12 @@ impl BookingDetails {
                 section: words.word("email-sample-section"),
                 row: "H".to_owned(),
                 seat: seat.to_owned(),
+                marks: Vec::new(),
             };
             Ticket {
                 number: format!("1-0001-{position}"),
                 place: words.seat(&name),
-                accessibility_label: None,
+                marks: None,
                 type_name: None,
                 condition: None,
                 validity: None,

@@ -151,9 +151,13 @@ impl Composer {
 
     async fn place_name(&self, facts: &TransferFacts, language: Language) -> Result<String, ComposeError> {
         let seating = self.reader().showtime_seats(facts.lines.showtime).await?;
-        let place =
-            booking_details::place_of(facts.transfer.line_id.into(), &seating, vestibule_web::Words::of(language));
-        Ok(place.map(|(name, _)| name).unwrap_or_default())
+        let words = vestibule_web::Words::of(language);
+        let line_id = facts.transfer.line_id;
+        let Some((place, _)) = booking_details::place_of(line_id.into(), &seating, words) else {
+            return Ok(String::new());
+        };
+        let seat = line_id.as_seat().and_then(|seat| crate::seats::name_of(&seating.map, &seating.index, seat));
+        Ok(booking_details::with_marks(place, seat.and_then(|name| words.seat_marks(&name)).as_deref()))
     }
 }
 

@@ -5,7 +5,7 @@ import { counted, money, text } from "./texts.js";
 
 /** @typedef {import("./basket.js").Basket} Basket */
 /** @typedef {import("./basket.js").Money} Money */
-/** @typedef {{name: string, kind: string, rank: number}} Described a seat in words; lower ranks are listed first */
+/** @typedef {{name: string, marks: string[], rank: number}} Described a seat's name and marks; lower ranks are listed first */
 
 const byNumber = new Intl.Collator("en", { numeric: true }).compare;
 
@@ -49,8 +49,9 @@ export class BasketView {
       return item;
     };
     const chosen = [...this.basket.chosen].map((id) => ({ id, ...this.describe(id) }));
-    const seats = chosen.sort((a, b) => a.rank - b.rank || byNumber(a.id, b.id)).map(({ id, name, kind }) => {
-      const item = line(name, this.priceOf(id), kind);
+    one(".restricted", this.element)?.toggleAttribute("hidden", !chosen.some(({ marks }) => marks.includes("restricted")));
+    const seats = chosen.sort((a, b) => a.rank - b.rank || byNumber(a.id, b.id)).map(({ id, name, marks }) => {
+      const item = line(name, this.priceOf(id), marks.map((mark) => text(`is-${mark}`)).join(", "));
       item.dataset.seat = id;
       one("button", item)?.setAttribute("aria-label", text("drop", { seat: name }));
       return item;

@@ -4,7 +4,7 @@
 import { BasketView } from "./basket-view.js";
 import { Basket } from "./basket.js";
 import { all, one } from "./dom.js";
-import { COMPANION, FREE, HELD, WHEELCHAIR, fetchVenue } from "./venue.js";
+import { COMPANION, FREE, HELD, RESTRICTED, WHEELCHAIR, fetchVenue } from "./venue.js";
 import { SeatFeed } from "./live.js";
 import { rememberSeats, showLostHold } from "./lost-hold.js";
 import { announce, showError, clearError } from "./notices.js";
@@ -15,6 +15,7 @@ import { replaceLiveParts, fetchPage } from "./refresh.js";
 import { SeatForm } from "./seat-form.js";
 import { SeatList } from "./seat-list.js";
 import { SeatMap } from "./seat-map.js";
+import { SeatPrices } from "./seat-prices.js";
 import { AccessibilityPrompt } from "./accessibility-prompt.js";
 import { SeatTooltip } from "./seat-tooltip.js";
 import { counted, list as joined, money, seatName, text } from "./texts.js";
@@ -25,11 +26,9 @@ const mapElement = /** @type {HTMLElement} */ (one(".map"));
 const basketElement = /** @type {HTMLElement} */ (one(".basket"));
 const { showtime = "", venue: venueId = "", limit = "" } = mapElement.dataset;
 
-/** Prices by category, from the category filters. */
-const prices = new Map(all("[name=price]").flatMap((chip) => {
-  const { amount, currency = "" } = chip.dataset;
-  return amount ? [[/** @type {HTMLInputElement} */ (chip).value, { amount: Number(amount), currency }]] : [];
-}));
+const priceList = new SeatPrices(showtime);
+/** Prices by category. The price list keeps them up to date. */
+const prices = priceList.current;
 
 /** @type {Venue | null} */
 let venue = null; // until it is loaded, seats are only known by id
@@ -64,10 +63,17 @@ function priceOf(seat) {
 /** @param {string} id */
 function describe(id) {
   const seat = seatOf(id);
-  if (!venue || seat < 0) return { name: id, kind: "", rank: 0 };
-  if (venue.flags[seat] & WHEELCHAIR) return { name: nameOf(id), kind: text("is-wheelchair"), rank: -2 };
-  if (venue.flags[seat] & COMPANION) return { name: nameOf(id), kind: text("is-companion"), rank: -1 };
-  return { name: nameOf(id), kind: "", rank: venue.rowOf(seat) };
+  if (!venue || seat < 0) return { name: id, marks: [], rank: 0 };
+  const flags = venue.flags[seat];
+  const marks = flags & RESTRICTED ? ["restricted"] : [];
+  if (flags & WHEELCHAIR) return { name: nameOf(id), marks: ["wheelchair", ...marks], rank: -2 };
+  if (flags & COMPANION) return { name: nameOf(id), marks: ["companion", ...marks], rank: -1 };
+  return { name: nameOf(id), marks, rank: venue.rowOf(seat) };
+}
+
+/** Whether a seat is a wheelchair space or a companion seat. @param {string} id */
+function isAccessible(id) {
+  return ((venue?.flags[seatOf(id)] ?? 0) & (WHEELCHAIR | COMPANION)) !== 0;
 }
 
 // The choice ---------------------------------------------------------------------------------------------------------
@@ -85,7 +91,7 @@ function choose(id) {
 
 /** The question that has to be answered before this seat is chosen, if there is one. @param {string} id */
 function questionFor(id) {
-  const isReserved = describe(id).kind !== "" && !basket.chosen.has(id);
+  const isReserved = isAccessible(id) && !basket.chosen.has(id);
   return isReserved ? need.ask((isNeeded) => {
     tip?.hide();
     if (isNeeded) choose(id);
@@ -129,13 +135,18 @@ function reveal() {
   if (map.shown !== null) pressFloor(venue.name(seats[0]).section);
 }
 
-basket.onChange = show;
+basket.onChange = () => {
+  if (priceList.hasHold !== Boolean(basket.hold)) priceList.setHold(Boolean(basket.hold));
+  show();
+};
 form.onOfferDropped = show;
 need.onChange = show;
 basket.needsAccessible = () => need.isOn;
 basket.onExpiryChange = setHoldTimer;
 basket.onSeatChange = (id, isMine) => {
-  announce(text(isMine ? "yours" : "back", { seat: nameOf(id) }));
+  const { name, marks } = describe(id);
+  announce(text(isMine ? "yours" : "back", { seat: [name, ...marks.map((mark) => text(`is-${mark}`))].join(", ") }));
+  if (isMine) checkPrices();
   // The feed will report the change in a moment. Until then the seat would look as if somebody else had taken it.
   const seat = seatOf(id);
   if (!venue || seat < 0) return;
@@ -160,6 +171,29 @@ tabs.onmessage = ({ data }) => basket.follow(data);
 basket.onHoldSaved(); // the form that led to this page may have changed the hold
 // In a sale without a queue, a new visitor becomes a guest only by sending a form.
 basket.enter = () => form.enter();
+
+priceList.onChange = async () => {
+  basket.hasTiers ||= priceList.hasTiers;
+  tip?.hide();
+  if (map) priceMap(map);
+  map?.refresh(null);
+  // An offer that a form has just brought has the new total already.
+  if (!form.isBusy) form.dropOffer();
+  showError(text("new-prices"));
+  await basket.settling;
+  await basket.read();
+  show();
+};
+
+/** Says why the basket asks more than the map showed: the prices were out of date, or a tier has too few tickets left. */
+async function checkPrices() {
+  const isDearer = () => [...basket.held].some(([id, price]) => (price?.amount ?? 0) > (priceOf(seatOf(id))?.amount ?? Infinity));
+  if (!isDearer()) return;
+  const isNewHold = !priceList.hasHold;
+  await priceList.read();
+  if (isNewHold) priceList.setHold(Boolean(basket.hold));
+  if (isDearer() && basket.hasTiers) showError(text("tier-short"));
+}
 
 let isReadingOpened = false;
 
@@ -209,6 +243,8 @@ document.addEventListener("submit", async (event) => {
     await basket.clear();
     if (!basket.count) announce(text("released"));
     one("#best .button")?.focus();
+  } else if (button?.value === "enter") {
+    pressEnter(target);
   } else if (button?.value === "keep") {
     await basket.settle();
     // Checkout says so if a tier has sold out since the basket showed this total.
@@ -219,7 +255,16 @@ document.addEventListener("submit", async (event) => {
   }
 });
 
+/** Enter on a seat chooses it, or moves on to the basket if it is chosen. Elsewhere it starts the search. @param {HTMLFormElement} seats */
+function pressEnter(seats) {
+  const box = document.activeElement;
+  if (!(box instanceof HTMLInputElement) || !box.closest(".seat")) seats.requestSubmit(one("#best [value=find]"));
+  else if (box.checked) one("button[value=keep]", basketElement)?.focus();
+  else box.click();
+}
+
 form.onPage = (page) => {
+  priceList.readPage();
   venue?.open(openedOn(page));
   list.adopt(venue);
   show();
@@ -249,7 +294,8 @@ addEventListener("popstate", () => openList(location.href));
 async function openList(url) {
   const response = await fetchPage(url);
   if (!response || !one("[data-live=list]", response.page)) return false;
-  replaceLiveParts(response.page, ["list"]);
+  replaceLiveParts(response.page, ["list", "schedule"]);
+  priceList.readPage();
   list.adopt(venue);
   list.show(basket.chosen);
   one("[data-live=list] h2")?.scrollIntoView({ block: "nearest" });
@@ -258,22 +304,32 @@ async function openList(url) {
 
 // The map ---------------------------------------------------------------------------------------------------------
 
-/** @param {Venue} venue */
-function makeMap(venue) {
-  const words = (/** @type {{amount: number, currency: string}[]} */ of) => of.map(({ amount, currency }) => money(amount, currency));
-  const captions = new Map(venue.sections.map((section) => {
+/** @param {{amount: number, currency: string}[]} prices */
+function words(prices) {
+  return prices.map(({ amount, currency }) => money(amount, currency));
+}
+
+/** Gives the map the current prices for its labels. @param {SeatMap} map */
+function priceMap(map) {
+  const { venue } = map;
+  map.names.captions = new Map(venue.sections.map((section) => {
     const categories = new Set(venue.category.subarray(venue.rowStart[section.firstRow], venue.rowStart[section.endRow]));
     const found = [...categories].flatMap((category) => prices.get(venue.categories[category]) ?? []);
     const each = [...new Set(words(found.sort((a, b) => a.amount - b.amount)))];
     return [section.name, each.length ? `${section.name}, ${joined(each)}` : section.name];
   }));
-  const map = new SeatMap(mapElement, venue, { stage: text("stage"), captions, clear: true });
-  if (overviewModule) {
-    map.sections = new overviewModule.SectionOverview(map, venue.categories.map((name) => {
-      const found = prices.get(name);
-      return found && { amount: found.amount, labels: [text("from", { price: words([found])[0] }), ...words([found])] };
-    }));
-  }
+  if (!map.sections) return;
+  map.sections.prices = venue.categories.map((name) => {
+    const found = prices.get(name);
+    return found && { amount: found.amount, labels: [text("from", { price: words([found])[0] }), ...words([found])] };
+  });
+}
+
+/** @param {Venue} venue */
+function makeMap(venue) {
+  const map = new SeatMap(mapElement, venue, { stage: text("stage"), clear: true });
+  if (overviewModule) map.sections = new overviewModule.SectionOverview(map, []);
+  priceMap(map);
   const price = (/** @type {number} */ seat) => words([priceOf(seat) ?? []].flat()).join();
   tip = new SeatTooltip(map, price, (seat) => choose(venue.id(seat)), (seat) => questionFor(venue.id(seat)));
   if (map.sections) map.onMove = () => (tip?.hide(), pressFloor(map.shown === null ? "" : null));
@@ -322,7 +378,7 @@ async function begin() {
   list.adopt(venue);
   show();
   reveal();
-  showLostHold(showtime, (id) => venue?.state[seatOf(id)] === FREE && (need.isOn || !describe(id).kind), choose);
+  showLostHold(showtime, (id) => venue?.state[seatOf(id)] === FREE && (need.isOn || !isAccessible(id)), choose);
   const feed = new SeatFeed(showtime, mark, (message) => {
     if (!venue) return;
     if ((message.seatMapVersion ?? version) !== version) {
@@ -330,6 +386,7 @@ async function begin() {
       feed.stop();
       return void setTimeout(leaveHold, Math.random() * 5000);
     }
+    priceList.follow(message.termsVersion);
     const changed = venue.applyUpdate(message);
     if (changed && !changed.length) return;
     map?.refresh(changed);

@@ -4,8 +4,8 @@ use super::sample::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::views::{
     CanceledPage, Change, ChangeShow, Checkout, DescribeShow, EventPage, Facts, FailedRefund, Forms, Home, MyTickets,
-    Notice, Order, OrderLink, OrderState, PendingChange, Picture, RejectedCode, Repayment, Seller, SellerLink,
-    ShortLink, Show, ShowtimeState, VenueAccess,
+    Notice, Order, OrderLink, OrderState, PendingChange, Picture, RejectedCode, Repayment, SeatMark, Seller,
+    SellerLink, ShortLink, Show, ShowtimeState, VenueAccess,
 };
 
 fn seller() -> Option<Seller> {
@@ -84,8 +84,10 @@ fn add_ticket_pages(samples: &mut Vec<Sample>) {
     order.number = "8-0001".to_owned();
     order.doors_at = Some(moment(SATURDAY - 45 * 60_000));
     if let OrderState::Paid { passes } = &mut order.state {
-        passes[0].mark = Some("wheelchair");
-        passes[1].mark = Some("companion");
+        let marks = [vec![SeatMark::Wheelchair], vec![SeatMark::Companion, SeatMark::Restricted]];
+        for (seat, marks) in passes.iter_mut().flat_map(|pass| &mut pass.seat).zip(marks) {
+            seat.marks = marks;
+        }
     }
     add_variant(samples, "order-tickets-linked", "renewed").view::<Order>().renewed = true;
     add_variant(samples, "order-tickets-linked", "gift").view::<Order>().gift = true;

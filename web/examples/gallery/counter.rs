@@ -5,7 +5,7 @@ use super::{SATURDAY, Sample, moment, show};
 use vestibule_web::views::{
     COUNTER_ERRORS, CounterBasket, CounterBlock, CounterExchange, CounterForm, CounterLine, CounterPerformance,
     CounterPerformances, CounterResult, CounterSource, CounterTicket, CounterTicketType, ExchangePrice, ExchangeTicket,
-    Money, OrderLink, OrganiserOrder, PrintableTicket, SeatKind, SeatName,
+    Money, OrderLink, OrganiserOrder, PrintableTicket, SeatMark, SeatName,
 };
 use vestibule_web::{Frame, Language};
 
@@ -100,13 +100,13 @@ fn form() -> CounterForm {
 
 /// The first ticket is a wheelchair space, the second a concession on a companion seat, and the third a standing place.
 fn ticket(line_id: u32) -> CounterTicket {
-    let seat = SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: (line_id + 1).to_string() };
+    let marks = [SeatMark::Wheelchair, SeatMark::Companion].get(line_id as usize).copied().into_iter().collect();
+    let seat = SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: (line_id + 1).to_string(), marks };
     let text = |text: &str| if line_id == 1 { text.to_owned() } else { String::new() };
     CounterTicket {
         line_id,
         seat: (line_id != 2).then_some(seat),
         area: (line_id == 2).then(|| "Floor".to_owned()),
-        kind: [SeatKind::Wheelchair, SeatKind::Companion].get(line_id as usize).copied(),
         type_name: text("Concession"),
         condition: text("Student ID"),
         price: eur(3_000),

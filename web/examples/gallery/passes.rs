@@ -12,7 +12,8 @@ use vestibule_web::views::{
 fn row(seat: &str) -> PassRow {
     let mut row = PassRow::default();
     row.number = format!("8-0001-{seat}");
-    row.seat = Some(SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: seat.to_owned() });
+    row.seat =
+        Some(SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: seat.to_owned(), marks: Vec::new() });
     row.id = format!("pass_{seat}");
     row.price = Some(euros(95));
     row.is_valid = true;

@@ -73,8 +73,8 @@ use vestibule_web::views::{
     Area, BestForm, Card, Checkout, Code, DrawPage, DrawState, Entrants, EventPage, FieldProblem, Filters, FormField,
     Hold, HoldItem, Home, LastPosition, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection, Order,
     OrderCard, OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, PriceRange,
-    Problem, QueueCard, QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatName, SeatState, Seats,
-    SectionLink, Show, ShowtimeRow, ShowtimeState, TestCard,
+    Problem, QueueCard, QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatMark, SeatName, SeatState,
+    Seats, SectionLink, Show, ShowtimeRow, ShowtimeState, TestCard,
 };
 use vestibule_web::{Frame, Language};
 
@@ -415,7 +415,7 @@ pub(crate) fn hold() -> Hold {
 }
 
 fn seat_name(row: &str, seat: &str) -> SeatName {
-    SeatName { section: "Stalls".to_owned(), row: row.to_owned(), seat: seat.to_owned() }
+    SeatName { section: "Stalls".to_owned(), row: row.to_owned(), seat: seat.to_owned(), marks: Vec::new() }
 }
 
 /// A venue with 26 rows in three sections.
@@ -432,8 +432,12 @@ pub(crate) fn seats(hold: Option<Hold>) -> Seats {
                 _ if (u32::from(row) * 31 + u32::from(number) * 17) % 5 < 2 => SeatState::Taken,
                 _ => SeatState::Free,
             },
-            wheelchair: name == "A" && number < 3,
-            restricted: number > 26,
+            marks: match (name.as_str(), number) {
+                ("A", 1 | 2) => vec![SeatMark::Wheelchair],
+                ("A", 3) => vec![SeatMark::Companion],
+                ("N", _) | (_, 27..) => vec![SeatMark::Restricted],
+                _ => Vec::new(),
+            },
             aisle_after: number == 14,
         };
         Row { seats: (1..=28).map(seat).collect(), name: name.clone() }
@@ -467,8 +471,7 @@ fn arena() -> Seats {
         label: seat.to_string(),
         price: 1,
         state: SeatState::Free,
-        wheelchair: false,
-        restricted: false,
+        marks: Vec::new(),
         aisle_after: false,
     };
     let rows =
@@ -521,7 +524,7 @@ fn pass(seat: &str, state: PassState) -> Pass {
     let code = "VT1".to_owned() + &"7Kd2mQ9x44TpAbCdEfGhIjKlMn".repeat(4);
     let seat = Some(seat_name("H", seat));
     let price = Some(euros(95));
-    Pass { code, seat, area: None, price, holder: Some("Ann Byrne".to_owned()), state, mark: None }
+    Pass { code, seat, area: None, price, holder: Some("Ann Byrne".to_owned()), state }
 }
 
 fn orders() -> Vec<(&'static str, OrderState)> {

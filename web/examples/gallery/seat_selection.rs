@@ -1,7 +1,7 @@
 //! Samples of the seat selection page with offers, limits and an access code.
 
 use super::{Sample, euros, hold, seats};
-use vestibule_web::views::{Code, OfferReason, SeatKind, SeatOffer, Seats};
+use vestibule_web::views::{Code, HoldItem, OfferReason, SeatMark, SeatOffer, Seats};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let base = samples.iter().find(|sample| sample.name == "seats").expect("a sample of the seats").clone();
@@ -10,9 +10,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         let page = sample.view::<Seats>();
         page.hold_seconds = 120;
         page.person_max = 6;
-        let kinds = [("Stalls-H-7", SeatKind::Wheelchair), ("Stalls-H-9", SeatKind::Companion)];
-        page.seat_kinds = kinds.map(|(seat, kind)| (seat.to_owned(), kind)).into();
         change(page);
+        page.hold.iter_mut().for_each(|hold| mark_seats(&mut hold.items));
+        page.offer.iter_mut().for_each(|offer| mark_seats(&mut offer.items));
         samples.push(sample);
     };
     let offer = |reason, can_swap| {
@@ -52,7 +52,17 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add("code", Seats { code, opened: vec![30, 31], ..seats(None) }, &|page| {
         page.by_code = ["Stalls-B-3", "Stalls-B-4"].map(|seat| (seat.to_owned(), true)).into();
     });
+    add("new-prices", seats(Some(hold())), &|page| page.price_list.has_changed = true);
     let mut taken = seats(None);
     taken.sections.iter_mut().for_each(|section| section.free = 0);
     add("all-taken", taken, &|_| {});
+}
+
+fn mark_seats(items: &mut [HoldItem]) {
+    let marks = [vec![SeatMark::Companion, SeatMark::Restricted], vec![SeatMark::Wheelchair]];
+    for (item, marks) in items.iter_mut().zip(marks) {
+        if let HoldItem::Seat { name, .. } = item {
+            name.marks = marks;
+        }
+    }
 }

@@ -1,6 +1,6 @@
 //! The box office page, where clerks sell tickets and exchange seats.
 
-use super::{Moment, Money, OrderLink, PageView, PagerView, SeatKind, SeatName, Show};
+use super::{Moment, Money, OrderLink, PageView, PagerView, SeatName, Show};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -154,8 +154,6 @@ pub struct CounterTicket {
     pub line_id: u32,
     pub seat: Option<SeatName>,
     pub area: Option<String>,
-    /// Whether it is a wheelchair space or a companion seat.
-    pub kind: Option<SeatKind>,
     /// The ticket type's name. Empty for the full price.
     pub type_name: String,
     /// What the holder must show.

@@ -2,11 +2,10 @@
 
 use super::{
     Awaited, Compression, FormField, Hold, HoldItem, Moment, Money, OrderReceiptsView, PageView, PassRow,
-    PassTermsView, PaymentOptions, PricedItems, ReceivedCard, RemainingTurn, SaleSchedule, SeatKind, SeatName,
-    ShortLink, Show, TicketChoices, VenueAccess, WaitlistOffer, WaitlistPlace,
+    PassTermsView, PaymentOptions, PricedItems, ReceivedCard, RemainingTurn, SaleSchedule, SeatName, ShortLink, Show,
+    TicketChoices, VenueAccess, WaitlistOffer, WaitlistPlace,
 };
 use serde::Serialize;
-use std::collections::BTreeMap;
 
 /// The checkout page for a hold.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -27,8 +26,6 @@ pub struct Checkout {
     pub returns_until: Option<Moment>,
     /// The terms that limit resale, unless they restrict nothing.
     pub pass_terms: Option<PassTermsView>,
-    /// The wheelchair spaces and companion seats among the listed seats, by id.
-    pub seat_kinds: BTreeMap<String, SeatKind>,
     /// When the hold ends, in milliseconds since 1970. The form sends it back.
     pub until: u64,
     /// The checkout's fields for ticket types and a promo code.
@@ -82,8 +79,6 @@ pub struct Order {
     pub returns_until: Option<Moment>,
     /// The terms that limit resale, unless they restrict nothing.
     pub pass_terms: Option<PassTermsView>,
-    /// The wheelchair spaces and companion seats among the listed seats, by id.
-    pub seat_kinds: BTreeMap<String, SeatKind>,
     /// The payment in progress, shown instead of the payment form.
     pub awaited: Option<Awaited>,
     /// Whether money may still arrive for an order that has ended.
@@ -259,8 +254,6 @@ pub struct Pass {
     pub holder: Option<String>,
     /// Whether the pass is valid.
     pub state: PassState,
-    /// `wheelchair` or `companion`.
-    pub mark: Option<&'static str>,
 }
 
 /// The state of a pass.

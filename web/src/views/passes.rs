@@ -42,8 +42,6 @@ pub struct ReceivedPassPage {
     /// The entry code, in the state `accepted`.
     pub code: Option<String>,
     pub show: Show,
-    /// `wheelchair` or `companion`.
-    pub mark: Option<&'static str>,
     /// The terms that limit resale, unless they restrict nothing.
     pub pass_terms: Option<PassTermsView>,
     pub directions: VenueAccess,

@@ -2,7 +2,7 @@
 
 mod list;
 
-use super::{Compression, Money, PageView, PriceGroup, SaleHintsView, SeatName, Show};
+use super::{Compression, Money, PageView, PriceGroup, SaleHintsView, SeatMark, SeatName, Show};
 use minijinja::Value;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -15,6 +15,7 @@ pub struct Seats {
     pub venue: String,
     /// Prices in the order of the layout, which also determines their colours.
     pub prices: Vec<PriceGroup>,
+    pub price_list: LivePrices,
     /// All sections, in layout order. The page links only to those near the selected section.
     pub sections: Vec<SectionLink>,
     /// The section whose rows are listed (`?section=`); `None` if the venue has only areas.
@@ -35,8 +36,6 @@ pub struct Seats {
     pub pay_href: String,
     /// Seconds left in the shopping session. `None` in a sale without a queue.
     pub session_left: Option<u64>,
-    /// The page's wheelchair spaces and companion seats by id, for labelling held seats.
-    pub seat_kinds: BTreeMap<String, SeatKind>,
     /// Whether the visitor's access code unlocks a listed seat, by seat id.
     pub by_code: BTreeMap<String, bool>,
     /// Whether the venue has wheelchair spaces or companion seats.
@@ -83,6 +82,29 @@ impl PageView for Seats {
     fn derived_list(&self, path: &str) -> Option<Value> {
         Some(list::to_value(self, path))
     }
+}
+
+/// What `seat-prices.js` needs to follow the price list.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct LivePrices {
+    /// The `termsVersion` of the status that the page shows.
+    pub version: u32,
+    /// In the order of [`Seats::prices`].
+    pub bands: Vec<BandAmounts>,
+    /// The amounts that the page shows. Forms send them back, so that a change can be reported without scripts.
+    pub shown: String,
+    /// Whether the prices differ from those of the page whose form led here.
+    pub has_changed: bool,
+}
+
+/// The prices of a band, in minor units.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct BandAmounts {
+    pub full: i64,
+    /// The full price that the visitor's hold keeps.
+    pub held: Option<i64>,
+    /// The price of the cheapest tier on sale.
+    pub tier: Option<i64>,
 }
 
 /// The state of the access code field, for seats reserved for a channel.
@@ -163,8 +185,7 @@ pub struct Seat {
     /// Its price: an index into [`Seats::prices`].
     pub price: usize,
     pub state: SeatState,
-    pub wheelchair: bool,
-    pub restricted: bool,
+    pub marks: Vec<SeatMark>,
     /// An aisle follows.
     pub aisle_after: bool,
 }
@@ -223,15 +244,6 @@ pub struct Hold {
 pub enum HoldItem {
     Seat { id: String, name: SeatName, price: Money },
     Places { area: String, quantity: u32, price: Money },
-}
-
-/// The kind of an accessible seat.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum SeatKind {
-    Wheelchair,
-    /// The companion seat beside a wheelchair space.
-    Companion,
 }
 
 /// Suggested seats, which are not held.

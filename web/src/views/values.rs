@@ -46,6 +46,19 @@ pub struct SeatName {
     pub section: String,
     pub row: String,
     pub seat: String,
+    /// Shown wherever a buyer reads the name.
+    pub marks: Vec<SeatMark>,
+}
+
+/// A property of a seat that its buyer must know. The texts are `pass-…` for a label, and `map-is-…` within a line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SeatMark {
+    Wheelchair,
+    /// The companion seat beside a wheelchair space.
+    Companion,
+    /// The view is restricted.
+    Restricted,
 }
 
 /// The rescheduling or cancellation of a showtime.

@@ -63,6 +63,7 @@ tickets-code-replaced = Dieser Link wurde ersetzt. Den neuen erhalten Sie von de
 order-void = Die Tickets der Bestellung { $number } gelten nicht mehr.
 pass-wheelchair = Rollstuhlplatz
 pass-companion = Begleitplatz
+pass-restricted = Eingeschränkte Sicht
 gift-on = Geschenkversion (ohne Name und Preis)
 gift-off = Name und Preis anzeigen
 gift-head = Geschenkversion

@@ -63,6 +63,7 @@ tickets-code-replaced = This link has been replaced. Ask the buyer or the organi
 order-void = The tickets in order { $number } are no longer valid.
 pass-wheelchair = Wheelchair space
 pass-companion = Companion seat
+pass-restricted = Restricted view
 gift-on = Gift version (hides name and price)
 gift-off = Show name and price
 gift-head = Gift version

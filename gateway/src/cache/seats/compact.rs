@@ -10,10 +10,15 @@ use vestibule_engine::Sequence;
 
 impl Seats {
     pub(super) fn write_all_compact(&self) -> String {
-        self.write_compact(None, Some(STANDARD.encode(self.packed())), None)
+        self.write_compact(None, Some(STANDARD.encode(self.packed())), None, None)
     }
 
-    pub(super) fn write_changes_compact(&self, since: Sequence, changed: &BTreeSet<u32>) -> String {
+    pub(super) fn write_changes_compact(
+        &self,
+        since: Sequence,
+        changed: &BTreeSet<u32>,
+        terms_version: Option<u32>,
+    ) -> String {
         let mut changes = BTreeMap::<_, Vec<u32>>::new();
         for &seat in changed {
             let state = self.states.get(seat as usize).and_then(|&state| STATES.get(usize::from(state)));
@@ -22,7 +27,7 @@ impl Seats {
             }
         }
         let changes = changes.into_iter().map(|(state, seats)| (state.to_owned(), seats)).collect();
-        self.write_compact(Some(since), None, Some(changes))
+        self.write_compact(Some(since), None, Some(changes), terms_version)
     }
 
     fn write_compact(
@@ -30,6 +35,7 @@ impl Seats {
         since: Option<Sequence>,
         states: Option<String>,
         changes: Option<BTreeMap<String, Vec<u32>>>,
+        terms_version: Option<u32>,
     ) -> String {
         let count = |state: u8| self.counts[usize::from(state)];
         let areas = self.layout.map.areas.iter().zip(&self.areas).zip(&self.areas_changed);
@@ -49,6 +55,7 @@ impl Seats {
             },
             states,
             changes,
+            terms_version: terms_version.map(|version| version.to_string()),
             areas: areas.map(|((area, counts), _)| (area.name.clone(), counts.into())).collect(),
         };
         serde_json::to_string(&body).expect("numbers and strings always serialise")

@@ -1,7 +1,7 @@
 //! The payment form, used at checkout and again for an unpaid order.
 
 use super::seats::hold_view;
-use super::ticket_choices::{PricedChoices, price_choices, pricing_refusal};
+use super::ticket_choices::{PricedChoices, PricedFor, price_choices, pricing_refusal};
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::idempotency::digest;
 use crate::common::validation;
@@ -11,7 +11,6 @@ use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::sale_schedule::sale_schedule;
 use crate::pages::shared::saved_buyer::SavedBuyer;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
-use crate::pages::shared::view_models::seat_kinds;
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{Visit, error_notice};
 use crate::services::AppState;
@@ -58,7 +57,10 @@ pub(super) async fn checkout(
     let showtime = &context.showtime;
     let event = context.cached_event.as_deref();
     let PricedChoices { choices, quote } =
-        price_choices(visit, showtime, hold, refused.map(|it| it.1)).boxed().await.unwrap_or_default();
+        price_choices(visit, showtime, &hold.places, PricedFor::Hold(hold.hold), refused.map(|it| it.1))
+            .boxed()
+            .await
+            .unwrap_or_default();
     let (priced, total) = quote.unzip();
     if let Some(total) = total {
         hold_view.total = money(total);
@@ -80,7 +82,6 @@ pub(super) async fn checkout(
         returns: terms.returns,
         returns_until: terms.returns_until,
         pass_terms: terms_of_sale(&context.status),
-        seat_kinds: seat_kinds(&showtime.layout, hold.places.seats.iter().copied()),
         until: hold.expires_at.0,
         choices,
         offer,
@@ -105,9 +106,9 @@ async fn prefilled_form(visit: &Visit) -> Pay {
 
 /// Builds a payment form from any previously entered values, without validating them.
 pub(super) fn blank_form(visit: &Visit) -> Pay {
-    let SavedBuyer { name, email, .. } = visit.saved_buyer.clone().unwrap_or_default();
-    let [name, email] = [name, email].map(|value| FormField { value, problem: None });
-    Pay { name, email, ..pay_form(None, None) }
+    let SavedBuyer { name, email, method, .. } = visit.saved_buyer.clone().unwrap_or_default();
+    let field = |value| FormField { value, problem: None };
+    Pay { name: field(name), email: field(email), card: field(method), ..pay_form(None, None) }
 }
 
 /// Builds a payment form with the submitted values and their validation errors.

@@ -2,15 +2,17 @@
 //!
 //! The cluster does not keep the contents of an ended hold, so the checkout form carries the seats and the expiry time.
 
-use super::checkout::blank_form;
+use super::checkout::{blank_form, payment_terms};
+use super::ticket_choices::{PricedChoices, PricedFor, price_choices};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
-use crate::pages::shared::view_models::{items_at, total};
+use crate::pages::shared::view_models::{items_at, money, total};
 use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, SeatRequest, seat_ids};
+use futures::FutureExt;
 use vestibule_api::Code;
 use vestibule_api::since::Since;
 use vestibule_engine::{AreaId, HoldId, Places, SeatId, SeatState, ShowtimeId, Timestamp};
@@ -26,7 +28,19 @@ pub(super) async fn view(visit: &Visit, context: &ShowtimeContext, form: &Form) 
     let areas = areas(form).map(|(name, quantity)| Some((layout.map.area_id(name)?, quantity)));
     let places = Places { seats: seats.into_iter().collect(), areas: areas.collect::<Option<_>>()? };
     let items = items_at(&context.status.sale.prices, &places, None, &context.showtime);
-    let total = total(&items)?;
+    let listed = total(&items)?;
+    let PricedChoices { choices, quote } =
+        price_choices(visit, &context.showtime, &places, PricedFor::Renewal(form), None)
+            .boxed()
+            .await
+            .unwrap_or_default();
+    let (priced, quoted) = quote.unzip();
+    let total = quoted.map_or(listed, money);
+    // The form keeps all its fields, because its next submission replaces the saved values.
+    let terms = payment_terms(&visit.app, &context.showtime, context.cached_event.as_deref()).boxed().await;
+    let mut pay = blank_form(visit);
+    pay.cards = terms.cards;
+    pay.is_consent_ticked = visit.saved_buyer.as_ref().is_some_and(|it| it.consent == Some(context.showtime.id()));
     let retake = if context.is_sold_out() {
         Retake::Taken
     } else if !context.can_choose_seats() {
@@ -40,7 +54,10 @@ pub(super) async fn view(visit: &Visit, context: &ShowtimeContext, form: &Form) 
     let checkout = Checkout {
         show: context.show.clone(),
         hold: Hold { hold, items, total, left: 0, extend_seconds: None },
-        pay: blank_form(visit),
+        pay,
+        payment_options: Some(terms.options),
+        choices,
+        priced,
         seats_href: path_of(context.showtime.id()),
         pass_terms: terms_of_sale(&context.status),
         until: form.parsed("until").unwrap_or_default(),

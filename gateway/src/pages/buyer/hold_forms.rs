@@ -4,6 +4,7 @@
 //! submits its action in the `do` field.
 
 use super::seats::preferences::{self, OfferRequest};
+use super::seats::prices;
 use super::showtime::{FormRefusal, render_form_error};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -59,7 +60,12 @@ async fn choose_seats(
     let shopper = BasketRequest { caller, showtime: id, channel: channel.as_ref(), key: &form.key };
     match with_retry(|| fill_basket(&app, shopper, form)).await {
         Ok(SeatSearchOutcome::Held(index)) => {
-            visit.redirect(&preferences::path_after(id, form, None), Some((id.group(), index)), None)
+            let mut path = preferences::path_after(id, form, None);
+            if prices::have_changed(&app, id, form).await {
+                let separator = if path.contains('?') { '&' } else { '?' };
+                path = format!("{path}{separator}{}=1", prices::CHANGED_PARAM);
+            }
+            visit.redirect(&path, Some((id.group(), index)), None)
         }
         Ok(SeatSearchOutcome::NeedsOffer) => {
             let asked = if form.text("do") == "beside" { OfferRequest::OneMore } else { OfferRequest::Preferences };
@@ -77,6 +83,8 @@ async fn fill_basket(app: &AppState, shopper: BasketRequest<'_>, form: &Form) ->
     let ticked = [form.all("seats"), form.all("add")].concat();
     let wanted = match form.text("do") {
         "find" => return Ok(app.checkout.find_and_hold_seats(shopper, &wished()?).await?),
+        // Enter in a field does not say which button was meant, so it holds only seats that the buyer has ticked.
+        "enter" if ticked.is_empty() => return Ok(SeatSearchOutcome::NeedsOffer),
         "beside" => {
             return Ok(app.checkout.add_adjacent_seat(shopper, form.parsed("held").ok_or_else(nothing)?).await?);
         }

@@ -17,7 +17,7 @@ use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_schedule::add_entry_windows;
 use crate::pages::shared::sale_schedule::has_entry_day_stayed;
 use crate::pages::shared::showtime_context::load_event;
-use crate::pages::shared::view_models::{self, items, money, order_number, seat_kinds, secs_until};
+use crate::pages::shared::view_models::{self, items, money, order_number, secs_until};
 use crate::pages::shared::visit::{Confirmation, FrameSettings, Visit, error_notice};
 use crate::services::AppState;
 use crate::services::{OrderPasses, OrderWithShowtime, refundable_amount};
@@ -309,7 +309,6 @@ pub(super) fn order_page<'a>(
             returns: tickets.returns,
             returns_until: tickets.returns_until,
             pass_terms: tickets.pass_terms,
-            seat_kinds: seat_kinds(&showtime.layout, order.places.seats.iter().copied()),
             awaited: payment.awaited,
             may_arrive: payment.may_arrive,
             unbought: payment.unbought,

@@ -17,8 +17,7 @@ use crate::pages::shared::visit::FrameSettings;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_engine::PassTransferState;
-use vestibule_notifications::seats;
-use vestibule_web::views::{ReceivedPassPage, SeatKind};
+use vestibule_web::views::ReceivedPassPage;
 
 /// `GET /passes/{pass}/{token}`
 pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Query) -> Result<Response, Problem> {
@@ -40,14 +39,12 @@ pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Que
     let now = holder.visit.app.ctx.clock.now();
     let code = pass.pass.code.clone().filter(|_| state == "accepted");
     let layout = &here.showtime.layout;
-    let kind = transfer.line_id.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));
     let cached_event = load_event(&holder.visit.app, &here.showtime).await;
     let info = ticket_info(&holder.visit.app, &here, cached_event.as_deref());
     let mut view = ReceivedPassPage {
         state,
         code,
         show: holder.add_showtime(&here.showtime, cached_event.as_deref()).await,
-        mark: kind.map(|kind| if kind == SeatKind::Wheelchair { "wheelchair" } else { "companion" }),
         pass_terms: found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone.as_deref(), now)),
         directions: info.directions,
         base: Some(holder.base),

@@ -1,5 +1,6 @@
 //! The sandbox payment page, which simulates a provider's hosted page.
 
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
@@ -13,15 +14,16 @@ use vestibule_payments::Status;
 use vestibule_payments::sandbox::{Choice, PAGES};
 use vestibule_web::views::SandboxPage;
 
-/// `GET /sandbox/{reference}`
-pub(crate) async fn show(Path(reference): Path<String>, visit: Visit) -> Result<Response, Problem> {
-    render_page(&reference, visit, None).await
-}
-
-/// `POST /sandbox/{reference}`: the action `bank` only shows a simulated bank confirmation step.
+/// `POST /sandbox/{reference}`: the action `bank` only leads to a simulated bank confirmation step. That step has its own
+/// URL, so that the browser can go back to it without sending a form again.
 pub(crate) async fn choose(Path(reference): Path<String>, visit: Visit, form: Form) -> Result<Response, Problem> {
     if form.text("action") == "bank" {
-        return render_page(&reference, visit, Some(&form)).await;
+        let found = with_retry(|| visit.app.payments.visit_sandbox_payment(&reference, None)).await?;
+        let query = form_urlencoded::Serializer::new(String::new())
+            .append_pair("step", "bank")
+            .extend_pairs(["notices", "refunds"].map(|name| (name, form.text(name))))
+            .finish();
+        return visit.redirect(&format!("{PAGES}{}-{}?{query}", found.order, found.payment), None, None);
     }
     let [notices, refunds] = ["notices", "refunds"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
     let choice = Choice::named(form.text("action"), notices, refunds);
@@ -34,12 +36,13 @@ pub(crate) async fn choose(Path(reference): Path<String>, visit: Visit, form: Fo
     visit.redirect(&if stays { own } else { return_path(found.order, found.payment) }, None, None)
 }
 
-async fn render_page(reference: &str, visit: Visit, asked: Option<&Form>) -> Result<Response, Problem> {
-    let found = with_retry(|| visit.app.payments.visit_sandbox_payment(reference, None)).await?;
-    let [notices, refunds] = ["notices", "refunds"].map(|name| asked.map_or("", |form| form.text(name)).to_owned());
-    let step = match (&found.status, asked) {
-        (Status::Open, None) => "open",
-        (Status::Open, Some(_)) => "bank",
+/// `GET /sandbox/{reference}`
+pub(crate) async fn show(Path(reference): Path<String>, visit: Visit, query: Query) -> Result<Response, Problem> {
+    let found = with_retry(|| visit.app.payments.visit_sandbox_payment(&reference, None)).await?;
+    let [notices, refunds] = ["notices", "refunds"].map(|name| query.text(name).unwrap_or_default().to_owned());
+    let step = match found.status {
+        Status::Open if query.text("step") == Some("bank") => "bank",
+        Status::Open => "open",
         _ => "over",
     };
     let number = order_number(found.order);

@@ -3,6 +3,7 @@
 
 use crate::cache::Showtime;
 use crate::http::problem::Problem;
+use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::{line_item, line_sort_key, money, priced_items};
 use crate::pages::shared::visit::Visit;
 use std::collections::BTreeMap;
@@ -10,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_engine::{
-    HoldView, LineId, Money, PriceList, PromoEffect, Quote, QuotedLine, SEAT_COMPANION, SEAT_WHEELCHAIR,
+    HoldId, LineId, Money, Places, PriceList, PromoEffect, Quote, QuotedLine, SEAT_COMPANION, SEAT_WHEELCHAIR,
     ShowtimeOptions, TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp, TypeSettings,
 };
 use vestibule_web::views::{PRICING_REFUSALS, PlaceChoice, PricedItems, TicketChoices, TypeOption};
@@ -49,18 +50,28 @@ pub(super) struct PricedChoices {
     pub(super) quote: Option<(PricedItems, Money)>,
 }
 
+/// Whose places are priced.
+#[derive(Clone, Copy)]
+pub(super) enum PricedFor<'a> {
+    Hold(HoldId),
+    /// A new hold, after that of this checkout form has ended.
+    Renewal(&'a Form),
+}
+
 /// `refused` is why the order form was refused.
 pub(super) async fn price_choices(
     visit: &Visit,
     showtime: &Arc<Showtime>,
-    hold: &HoldView,
+    places: &Places,
+    priced_for: PricedFor<'_>,
     refused: Option<&Problem>,
 ) -> Option<PricedChoices> {
+    let hold = if let PricedFor::Hold(hold) = priced_for { Some(hold) } else { None };
     // If this fails, the buyer can still pay the full price.
     let options = visit.app.ctx.pricing_options(showtime).await.ok()?;
     let saved = visit.saved_buyer.as_ref().and_then(|saved| saved.selection.clone());
     let mut selection = saved.filter(|(id, _)| *id == showtime.id()).map(|(_, it)| it).unwrap_or_default();
-    let mut line_ids = hold.places.line_ids();
+    let mut line_ids = places.line_ids();
     selection.types.retain(|(line_id, _)| line_ids.contains(line_id));
 
     let mut choices = TicketChoices {
@@ -88,22 +99,26 @@ pub(super) async fn price_choices(
     }
     let types = TypeSettings::list(&options.types, &limits, &status.sale.tier_choices);
     let prices = PriceList::new(&status.view.availability, &types, &limits, now);
-    preselect_companions(&mut selection, showtime, hold, &options.types, &prices);
-    let others = showtime.price_places(&prices, &hold.places, Some(hold.hold), &selection.types);
+    preselect_companions(&mut selection, showtime, places, hold, &options.types, &prices);
+    let others = showtime.price_places(&prices, places, hold, &selection.types);
     selection.types.extend(others.into_iter().map(|(line_id, it)| (line_id, it.ticket_type)));
     selection.types.retain(|it| it.1 != TicketTypeId::FULL_PRICE);
-    let quote = quote_accepted_part(visit, hold, selection.clone(), &mut choices).await;
+    let terms = showtime.terms();
+    let full_prices = hold.map_or(&*terms.prices, |hold| terms.prices_of(hold));
+    let quote = match priced_for {
+        PricedFor::Hold(hold) => quote_accepted_part(visit, hold, selection.clone(), &mut choices).await,
+        PricedFor::Renewal(form) => estimate(showtime, &line_ids, &selection, &options.types, full_prices, form),
+    };
     let promo = quote.as_ref().and_then(|quote| quote.promo.as_ref());
     choices.is_code_accepted = promo.is_some();
 
     let layout = &showtime.layout;
-    let terms = showtime.terms();
     let is_wheelchair =
         |line_id: LineId| line_id.as_seat().is_some_and(|seat| layout.flags(seat) & SEAT_WHEELCHAIR != 0);
     let has_wheelchair = line_ids.iter().copied().any(is_wheelchair);
     let place_choice = |line_id: LineId| {
         let category = layout.category_of(line_id)?;
-        let full = *terms.prices_of(hold.hold).get(usize::from(category.0))?;
+        let full = *full_prices.get(usize::from(category.0))?;
         let chosen = selection.types.iter().find(|it| it.0 == line_id).map_or(TicketTypeId::FULL_PRICE, |it| it.1);
         let is_tier = |id: TicketTypeId| prices.tiers.iter().any(|tier| tier.id == id);
         let is_concession = chosen != TicketTypeId::FULL_PRICE && !is_tier(chosen);
@@ -113,6 +128,8 @@ pub(super) async fn price_choices(
                 _ if is_tier(TicketTypeId(number)) => number == tier.0,
                 _ if limits.tickets_left(TicketTypeId(number), now) == Some(0) => false,
                 TicketAudience::Anybody => true,
+                // Without a hold the code cannot be checked, but the choice must last until there is one.
+                TicketAudience::PromoCode if hold.is_none() => number == chosen.0,
                 TicketAudience::PromoCode => {
                     promo.is_some_and(|promo| promo.effect == PromoEffect::Unlock(TicketTypeId(number)))
                 }
@@ -142,9 +159,51 @@ pub(super) async fn price_choices(
         let name = it.ticket_type.find_in(&options.types).map(|it| it.name.clone()).unwrap_or_default();
         (it.line_id, Money { amount: it.price + it.discount, ..quote.total }, name)
     };
-    let code = quote.promo.as_ref().filter(|_| quote.uses_promo).map(|promo| promo.code.clone());
+    let code = quote.promo.as_ref().map(|promo| promo.code.clone()).or(selection.promo_code);
+    let code = if quote.uses_promo { code } else { None };
     let priced = priced_items(layout, quote.lines.iter().map(line).collect(), quote.discount, code);
     Some(PricedChoices { choices, quote: Some((priced, quote.total)) })
+}
+
+/// What the places would cost in a new hold. Only the engine can apply a promo code, and only to a hold. So the discount is
+/// the one that `form` showed, as long as it leads to the same total. `None` if nothing was chosen.
+fn estimate(
+    showtime: &Showtime,
+    line_ids: &[LineId],
+    selection: &TicketSelection,
+    types: &[TicketType],
+    full_prices: &[Money],
+    form: &Form,
+) -> Option<Quote> {
+    if *selection == TicketSelection::default() {
+        return None;
+    }
+    let line = |&line_id: &LineId| {
+        let category = showtime.layout.category_of(line_id)?;
+        let band = usize::from(category.0);
+        let full = (TicketTypeId::FULL_PRICE, full_prices.get(band)?.amount);
+        let chosen = selection.types.iter().find(|it| it.0 == line_id).and_then(|&(_, id)| {
+            let on_sale = id.find_in(types).filter(|it| !it.is_retired)?;
+            Some((id, (*on_sale.prices.get(band)?)?))
+        });
+        let (ticket_type, price) = chosen.unwrap_or(full);
+        Some(QuotedLine { line_id, category, ticket_type, price, discount: 0 })
+    };
+    let lines: Vec<_> = line_ids.iter().map(line).collect::<Option<_>>()?;
+    let listed = lines.iter().map(|it| it.price).fold(0, i64::saturating_add);
+    let is_unchanged = |shown: &i64| (0..=listed).contains(shown) && form.parsed("total") == Some(listed - shown);
+    let discount = match selection.promo_code {
+        Some(_) => form.parsed("discount").filter(is_unchanged).unwrap_or(0),
+        None => 0,
+    };
+    let currency = showtime.info.currency;
+    Some(Quote {
+        lines,
+        total: Money { amount: listed - discount, currency },
+        discount: Money { amount: discount, currency },
+        promo: None,
+        uses_promo: discount > 0,
+    })
 }
 
 /// Removes the choices for which no tickets are left, and returns whether there were any.
@@ -162,14 +221,15 @@ fn drop_sold_out(selection: &mut TicketSelection, limits: &ShowtimeOptions, now:
 fn preselect_companions(
     selection: &mut TicketSelection,
     showtime: &Showtime,
-    hold: &HoldView,
+    places: &Places,
+    hold: Option<HoldId>,
     types: &[TicketType],
     prices: &PriceList,
 ) {
     let has = |line_id: LineId, flag| line_id.as_seat().is_some_and(|seat| showtime.layout.flags(seat) & flag != 0);
     let is_companion = |it: &TicketType| it.audience == TicketAudience::Companion && !it.is_retired;
-    let spaces = hold.places.line_ids().into_iter().filter(|&it| has(it, SEAT_WHEELCHAIR)).count();
-    let mut open = showtime.price_places(prices, &hold.places, Some(hold.hold), &selection.types);
+    let spaces = places.line_ids().into_iter().filter(|&it| has(it, SEAT_WHEELCHAIR)).count();
+    let mut open = showtime.price_places(prices, places, hold, &selection.types);
     open.retain(|&(line_id, _)| !has(line_id, SEAT_WHEELCHAIR));
     open.sort_by_key(|&(line_id, _)| !has(line_id, SEAT_COMPANION));
     for (line_id, otherwise) in open {
@@ -192,13 +252,13 @@ fn preselect_companions(
 /// if the quote fails. An order with the same fields is then refused unless it costs the total that the page shows.
 async fn quote_accepted_part(
     visit: &Visit,
-    hold: &HoldView,
+    hold: HoldId,
     mut selection: TicketSelection,
     choices: &mut TicketChoices,
 ) -> Option<Quote> {
     // Each round that does not return removes the code or the types.
     while selection != TicketSelection::default() {
-        let problem = match visit.app.checkout.quote_hold(visit.caller?, hold.hold, selection.clone()).await {
+        let problem = match visit.app.checkout.quote_hold(visit.caller?, hold, selection.clone()).await {
             Ok(quote) => return Some(quote),
             Err(error) => Problem::from(error),
         };

@@ -196,7 +196,12 @@ impl Visit {
     /// Saves the checkout's fields in a cookie, to prefill the next checkout.
     pub(crate) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
         let selection = Some(form.ticket_choices()).filter(|it| *it != TicketSelection::default());
-        let typed = SavedBuyer::new(form.text("name"), form.text("email"), form.parsed("showtime").zip(selection));
+        let typed = SavedBuyer::new(
+            form.text("name"),
+            form.text("email"),
+            form.text("card"),
+            form.parsed("showtime").zip(selection),
+        );
         let typed = SavedBuyer { consent: form.parsed("showtime").filter(|_| form.has("consent")), ..typed };
         self.add_cookie(typed.cookie(&self.app.ctx.site())?);
         self.saved_buyer = Some(typed);

@@ -13,6 +13,8 @@ const COOKIE: &str = "typed";
 const TTL_SECS: u64 = 2 * 60 * 60;
 /// Maximum characters per field, so that both fit into a cookie.
 const LEN_MAX: usize = 254;
+/// Maximum characters of a payment method's name.
+const METHOD_LEN_MAX: usize = 40;
 
 /// The buyer details entered at checkout.
 #[derive(Debug, Clone, Default)]
@@ -23,6 +25,8 @@ pub(crate) struct SavedBuyer {
     pub(crate) selection: Option<(ShowtimeId, TicketSelection)>,
     /// The showtime at whose checkout the buyer has ticked the marketing consent.
     pub(crate) consent: Option<ShowtimeId>,
+    /// The chosen payment method, as the form names it. Empty if there is none.
+    pub(crate) method: String,
 }
 
 impl SavedBuyer {
@@ -34,13 +38,14 @@ impl SavedBuyer {
         let email = String::from_utf8(fields.next()??).ok()?;
         let selection = fields.next().flatten().and_then(|bytes| codec::decode(&bytes).ok());
         let consent = fields.next().flatten().and_then(|bytes| codec::decode(&bytes).ok());
-        Some(Self { name, email, selection, consent })
+        let method = fields.next().flatten().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default();
+        Some(Self { name, email, selection, consent, method })
     }
 
-    /// Truncates both texts to [`LEN_MAX`].
-    pub(crate) fn new(name: &str, email: &str, selection: Option<(ShowtimeId, TicketSelection)>) -> Self {
+    /// Truncates the texts, so that they fit into a cookie.
+    pub(crate) fn new(name: &str, email: &str, method: &str, selection: Option<(ShowtimeId, TicketSelection)>) -> Self {
         let [name, email] = [name, email].map(|text| text.chars().take(LEN_MAX).collect());
-        Self { name, email, selection, consent: None }
+        Self { name, email, selection, consent: None, method: method.chars().take(METHOD_LEN_MAX).collect() }
     }
 
     /// The `Set-Cookie` value that stores the details.
@@ -48,6 +53,7 @@ impl SavedBuyer {
         let mut fields = vec![BASE64_URL_SAFE_NO_PAD.encode(&self.name), BASE64_URL_SAFE_NO_PAD.encode(&self.email)];
         let optional = [self.selection.as_ref().map(codec::encode), self.consent.as_ref().map(codec::encode)];
         fields.extend(optional.map(|it| BASE64_URL_SAFE_NO_PAD.encode(it.unwrap_or_default())));
+        fields.push(BASE64_URL_SAFE_NO_PAD.encode(&self.method));
         session::set_cookie(COOKIE, &fields.join("."), TTL_SECS, site)
     }
 

@@ -4,16 +4,14 @@ use crate::cache::{CachedEvent, Layout, Showtime};
 use crate::common::list_error::ListError;
 pub(crate) use crate::common::validation::order_number;
 use crate::services::{OrderWithShowtime, current_lines};
-use std::collections::BTreeMap;
 use vestibule_api::bodies::preview::ListLines;
 use vestibule_engine::{HoldId, LineId, OrderLines, Places, PriceList, SeatId, ShowtimeRecord, Timestamp};
-use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
 use vestibule_seatlist::LineSet;
 use vestibule_web::views::{
-    HoldItem, ListErrorView, ListLinesView, Moment, Money, Pass, PassState, PricedItems, PricedLine, SeatKind,
-    SeatName, Show, UnreadLines,
+    HoldItem, ListErrorView, ListLinesView, Moment, Money, Pass, PassState, PricedItems, PricedLine, SeatName, Show,
+    UnreadLines,
 };
 
 pub(crate) fn money(money: vestibule_engine::Money) -> Money {
@@ -85,15 +83,6 @@ pub(crate) fn list_lines_view(lines: &ListLines) -> ListLinesView {
 
 fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
     seats::name_of(&layout.map, &layout.index, seat)
-}
-
-/// The wheelchair spaces and companion seats among these, by their ids.
-pub(crate) fn seat_kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTreeMap<String, SeatKind> {
-    seats.filter_map(|seat| Some((layout.index.label(seat)?.to_owned(), kind_of(layout, seat)?))).collect()
-}
-
-fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
-    seats::kind_of(&layout.map, &layout.index, seat)
 }
 
 /// A seat's sort key in lists.
@@ -211,13 +200,6 @@ pub(crate) fn priced_items(
     }
 }
 
-fn seat_mark(layout: &Layout, seat: SeatId) -> Option<&'static str> {
-    match layout.flags(seat) {
-        flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
-        flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
-    }
-}
-
 /// A pass with the name and price of its place, and the name of the guest.
 pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &OrderWithShowtime) -> Pass {
     // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
@@ -225,7 +207,6 @@ pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &O
     let state = if pass.is_held() { PassState::Valid } else { without_code };
     let OrderPass { pass, line, .. } = pass;
     let layout = &showtime.layout;
-    let mark = pass.place.id().as_seat().and_then(|seat| seat_mark(layout, seat));
     let (seat, area) = match pass.place {
         PassPlace::Seat(id) => (seat_name(layout, id), None),
         PassPlace::InArea(id, _) => (None, layout.map.area(id).map(|area| area.name.clone())),
@@ -237,6 +218,5 @@ pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &O
         area,
         price: Some(money(line.price)),
         holder: name.clone(),
-        mark,
     }
 }

@@ -1,8 +1,9 @@
 //! The seat list, as its template reads it: adjacency, availability counts and pagination links.
 
-use crate::views::{Row, SeatState, Seats};
+use crate::views::{Row, SeatMark, SeatState, Seats};
 use minijinja::{Value, context, value::Serde};
 use serde::Serialize;
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// How many sections a page links to.
@@ -19,6 +20,8 @@ struct ListedRow<'a> {
     mine: bool,
     /// Whether the row has a free wheelchair space.
     has_space: bool,
+    /// How many of its seats that are not taken have a restricted view: `all`, `some` or none.
+    restricted: Option<&'static str>,
     /// Whether the row's seats differ in price, including taken seats.
     has_several_prices: bool,
     /// The distinct price indices of the row's seats.
@@ -32,8 +35,7 @@ struct ListedSeat<'a> {
     label: &'a str,
     price: usize,
     state: SeatState,
-    wheelchair: bool,
-    restricted: bool,
+    marks: &'a [SeatMark],
     /// Whether there is a gap between this seat and the next listed seat.
     gap: bool,
 }
@@ -85,8 +87,9 @@ pub(super) fn to_value(view: &Seats, path: &str) -> Value {
         rows_after: open.next.map(|next| link(&open.name, next)),
     };
     let rows: Vec<_> = open.rows.iter().map(list_row).collect();
+    let marks: BTreeSet<_> = open.rows.iter().flat_map(|row| &row.seats).flat_map(|seat| &seat.marks).collect();
     context! {
-        rows => Serde(rows), sections => Serde(sections),
+        marks => Serde(marks), rows => Serde(rows), sections => Serde(sections),
         field => if view.hold.is_some() { "add" } else { "seats" },
     }
 }
@@ -120,15 +123,21 @@ fn list_row(row: &Row) -> ListedRow<'_> {
             label: &seat.label,
             price: seat.price,
             state: seat.state,
-            wheelchair: seat.wheelchair,
-            restricted: seat.restricted,
+            marks: &seat.marks,
             gap: !touches,
         });
     }
     let mine = row.seats.iter().any(|seat| seat.state == SeatState::Mine);
-    let has_space = row.seats.iter().any(|seat| seat.wheelchair && seat.state == SeatState::Free);
+    let has_space =
+        row.seats.iter().any(|seat| seat.marks.contains(&SeatMark::Wheelchair) && seat.state == SeatState::Free);
+    let listed = || row.seats.iter().filter(|seat| seat.state != SeatState::Taken);
+    let restricted = match listed().filter(|seat| seat.marks.contains(&SeatMark::Restricted)).count() {
+        0 => None,
+        count if count == listed().count() => Some("all"),
+        _ => Some("some"),
+    };
     let has_several_prices = row.seats.windows(2).any(|two| two[0].price != two[1].price);
-    ListedRow { name: &row.name, free, together, mine, has_space, has_several_prices, prices, seats }
+    ListedRow { name: &row.name, free, together, mine, has_space, restricted, has_several_prices, prices, seats }
 }
 
 /// Percent-encodes a query value.

@@ -2,16 +2,15 @@
 
 mod offer;
 pub(super) mod preferences;
+pub(super) mod prices;
 
 use super::sale_hints::SaleHints;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::about::section_behind_stage;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{ShowtimeContext, pay_path_of};
 use crate::pages::shared::tour::date_allowance;
-use crate::pages::shared::view_models::seat_kinds;
 use crate::pages::shared::view_models::{items_at, money, secs_until, total};
 use crate::services::AppState;
 use crate::services::SeatPreferences;
@@ -19,10 +18,8 @@ use crate::services::ticket_id;
 use preferences::OfferRequest;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
-use vestibule_engine::{
-    CategoryId, HoldView, PriceList, RowOfSeats, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId,
-    SeatState as State, SeatsView,
-};
+use vestibule_engine::{HoldView, PriceList, RowOfSeats, SEAT_GAP_AFTER, SeatId, SeatState as State, SeatsView};
+use vestibule_notifications::seats::marks_of;
 use vestibule_web::views::{self, Area, BestForm, Hold, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 
 /// The page for choosing seats.
@@ -104,21 +101,18 @@ pub(super) async fn view(
         let section = layout.index.row_of(*seat).and_then(|row| layout.map.sections.get(row.section as usize));
         section.zip(open.as_ref()).is_some_and(|(section, open)| section.name == open.name)
     };
-    let in_basket = held.iter().flat_map(|hold| hold.places.seats.iter().copied());
-    let mut kinds = seat_kinds(layout, in_basket.chain(layout.accessible.iter().copied().filter(is_listed)));
     let unlocked = context.channel_seats.iter().copied().filter(is_listed).filter_map(|seat| layout.index.label(seat));
     let by_code: BTreeMap<_, _> = unlocked.map(|label| (label.to_owned(), true)).collect();
     let mut offer = None;
     if let Some(asked) = OfferRequest::of(query) {
-        let (found, offered) = offer::offer(app, context, max_seats, asked, query).await?;
-        kinds.extend(seat_kinds(layout, offered.into_iter()));
-        offer = Some(found);
+        offer = Some(offer::offer(app, context, max_seats, asked, query).await?);
     }
     let queue = ticket.map_or(context.showtime.id(), |ticket| ticket.showtime);
     Ok(Seats {
         show: context.show.clone(),
         venue: context.showtime.info.venue.to_string(),
-        prices: prices_for(context, held),
+        prices: prices::prices_for(context, held),
+        price_list: prices::live_prices(context, held, query),
         sections,
         open,
         areas: areas.collect(),
@@ -135,7 +129,6 @@ pub(super) async fn view(
         pay_href: pay_path_of(context.showtime.id()),
         max_seats,
         session_left: ticket.and_then(|ticket| ticket.session_expires_at).map(|at| secs_until(at, context.now)),
-        seat_kinds: kinds,
         by_code,
         has_spaces: !layout.accessible.is_empty(),
         hold_seconds: status.sale.hold_ttl.0 / 1_000,
@@ -181,8 +174,7 @@ fn row_seat(
             (false, true) => SeatState::Free,
             (false, false) => SeatState::Taken,
         },
-        wheelchair: seat.flags & SEAT_WHEELCHAIR != 0,
-        restricted: seat.flags & SEAT_RESTRICTED_VIEW != 0,
+        marks: marks_of(seat.flags),
         aisle_after: seat.flags & SEAT_GAP_AFTER != 0,
     })
 }
@@ -198,16 +190,4 @@ pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView, prices: &Pri
         // Whether the hold can be extended is only known when the buyer tries.
         extend_seconds: Some(context.status.view.sale.hold_ttl.0 / 1_000),
     }
-}
-
-/// The prices for this visitor. A hold keeps its original prices, even for seats added later.
-fn prices_for(context: &ShowtimeContext, held: Option<&HoldView>) -> Vec<views::PriceGroup> {
-    let mut groups = current_prices(&context.status);
-    if let Some(hold) = held {
-        let terms = context.showtime.terms();
-        for ((group, &full), category) in groups.iter_mut().zip(terms.prices_of(hold.hold)).zip((0..).map(CategoryId)) {
-            group.price = Some(money(context.status.sale.prices.next_price(category, full, &[]).price));
-        }
-    }
-    groups
 }

@@ -9,14 +9,14 @@ use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
 use vestibule_engine::{Places, SeatId};
 use vestibule_web::views::{OfferReason, SeatOffer};
 
-/// Finds seats to suggest. Returns the offer's view and its seats.
+/// Finds seats to suggest.
 pub(super) async fn offer(
     app: &AppState,
     context: &ShowtimeContext,
     max_seats: u32,
     asked: OfferRequest,
     query: &Query,
-) -> Result<(SeatOffer, Vec<SeatId>), Problem> {
+) -> Result<SeatOffer, Problem> {
     let showtime = &context.showtime;
     let held = context.current_hold();
     let mine = held.map(|hold| &*hold.places.seats).unwrap_or_default();
@@ -28,7 +28,7 @@ pub(super) async fn offer(
     });
     let wanted = wishes.as_ref().map_or(count(mine) + 1, |wishes| wishes.quantity);
     if wanted.saturating_add(in_basket - count(mine)) > max_seats {
-        return Ok((SeatOffer::new(OfferReason::Limit, wanted), Vec::new()));
+        return Ok(SeatOffer::new(OfferReason::Limit, wanted));
     }
     let found = app.checkout.offer_seats(showtime.id(), context.channel.as_ref(), held, wishes).await?;
     let reason = match found.reason {
@@ -52,5 +52,5 @@ pub(super) async fn offer(
     offer.can_add = reason != OfferReason::MoveTogether
         && seats.iter().all(|seat| !mine.contains(seat))
         && in_basket.saturating_add(count(&seats)) <= max_seats;
-    Ok((offer, seats))
+    Ok(offer)
 }

@@ -18,7 +18,6 @@ pub(super) fn ticket(layout: &Layout, line_id: LineId, price: Money) -> CounterT
         line_id: line_id.0,
         seat: line_id.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)),
         area: line_id.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.name.clone()),
-        kind: line_id.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat)),
         type_name: String::new(),
         condition: String::new(),
         price: money(price),
