@@ -49,9 +49,10 @@ pub struct StatementCreditBody {
     /// What staff did with a line that is `unknown` or `doubtful`, so that it needs no decision: `returned`,
     /// `dismissed` or `recalled` (by the bank).
     pub resolution: Option<String>,
-    /// Whether this import added the line to the unmatched credits. To undo the import, delete it there.
+    /// Whether the line was new to this statement. To undo the import, reverse its transfers, and then `delete` the
+    /// unmatched credits of these lines.
     #[serde(default)]
-    pub newly_listed: bool,
+    pub is_new: bool,
     /// The part of `amount` that is not booked, if the result is `unknown` or `doubtful` and there is no `resolution`.
     pub unbooked_amount: Option<MoneyBody>,
     /// A `lineId` with which `confirmTransfer` books `unbookedAmount` as a further payment, even if the order has an

@@ -39,6 +39,7 @@ pub(crate) fn unmatched_payment() -> UnmatchedPayment {
 pub(crate) fn unmatched_credit(line: u128) -> UnmatchedCredit {
     UnmatchedCredit {
         line,
+        statement: 4,
         day: 9,
         amount: Money { amount: 5, currency: Currency(*b"EUR") },
         is_open: true,

@@ -15,6 +15,8 @@ pub const CREDIT_ORDERS_MAX: usize = 20;
 pub struct UnmatchedCredit {
     /// The id of the statement line.
     pub line: u128,
+    /// Identifies the statement whose import added the credit. 0 if a reversal did.
+    pub statement: u64,
     /// The bank's booking date as a decimal number, such as `20270131`.
     pub day: u32,
     /// The whole amount of the line.

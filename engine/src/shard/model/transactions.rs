@@ -364,13 +364,14 @@ impl Model {
         booked.moved_at = Some(args.at.min(self.now));
         booked.reference = args.line.clone();
         booked.memo = self.free_text_to_store(args.order, &args.memo);
+        let sold_at = self.last_payment_at(order).max(args.at.min(self.now));
         self.store(order, booked.clone())?;
         let adds_up = self.submitted_refund(order).is_none();
         let documents = self.receipts.issued.len();
         let outcome =
             self.pay(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, adds_up)?;
         if let Some(receipt) = self.receipts.issued.get(documents) {
-            self.books.paid_at.insert(receipt.number.clone(), args.at.min(self.now));
+            self.books.paid_at.insert(receipt.number.clone(), sold_at);
         }
         self.store(order, booked)?;
         Ok(outcome)

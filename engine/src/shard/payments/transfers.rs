@@ -145,12 +145,9 @@ impl Shard {
 
         let paid =
             RecordPayment { order: id, payment: args.payment, outcome: PaymentOutcome::Succeeded, amount: args.amount };
-        let documents = self.receipts.of(id).len();
         // Money that a provider may already be refunding must not count towards the total.
-        let outcome = self.book_payment(&paid, self.open_refund_of(id).is_none(), events)?;
-        if self.receipts.of(id).len() > documents && args.at < self.state.now && self.state.rules().freezes_documents {
-            self.attributes_mut(id).paid_at.insert(documents as u32, args.at);
-        }
+        let outcome =
+            self.book_payment(&paid, self.open_refund_of(id).is_none(), args.at.min(self.state.now), events)?;
         let booked = Transaction {
             state: TransactionState::Done,
             moved_at: Some(args.at.min(self.state.now)),
