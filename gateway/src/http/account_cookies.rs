@@ -11,6 +11,8 @@ use vestibule_engine::AuthLevel;
 
 /// How long a sign-in may wait for a second factor or an identity provider, in seconds.
 const PENDING_SECS: u64 = 15 * 60;
+/// Browsers keep no cookie for longer.
+const COOKIE_SECS_MAX: u64 = 400 * 24 * 60 * 60;
 
 /// The browser and operating system from `User-Agent`. The rest of the header is not stored.
 pub(crate) fn device(headers: &HeaderMap) -> String {
@@ -92,6 +94,17 @@ pub(crate) fn signed_out(app: &AppState) -> Result<Vec<HeaderValue>, Problem> {
     let removed =
         ["session", "pending", "queues", "links", "typed"].into_iter().map(|name| set_cookie(name, "", 0, &site));
     removed.chain([clear_organiser_cookie(&site)]).collect()
+}
+
+/// Marks a browser that has opened the scanner, and so may hold unsynced scans.
+pub(crate) fn scanner_cookie(app: &AppState) -> Result<HeaderValue, Problem> {
+    set_cookie("scanner", "1", COOKIE_SECS_MAX, &app.ctx.site())
+}
+
+/// For a browser with the [`scanner_cookie`], the cookie that makes its next page run `sign-out.js`, which removes it.
+pub(crate) fn storage_cleanup_cookie(app: &AppState, headers: &HeaderMap) -> Result<Option<HeaderValue>, Problem> {
+    let site = app.ctx.site();
+    cookie(headers, "scanner", &site).map(|_| session::script_flag("signed-out", COOKIE_SECS_MAX, &site)).transpose()
 }
 
 /// The cookie that stores sign-in state during a redirect to an identity provider. An empty value removes it.

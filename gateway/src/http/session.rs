@@ -389,29 +389,31 @@ pub(crate) fn seen_cookie(group: GroupId, index: u64, site: &Site) -> Result<Hea
 
 /// Builds an `HttpOnly`, `SameSite=Lax` cookie: scripts cannot read it, and cross-site forms do not send it.
 pub(crate) fn set_cookie(name: &str, value: &str, ttl_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
-    build_cookie(name, value, ttl_secs, SameSite::Lax, site)
+    cookie_header(build_cookie(name, value, ttl_secs, site))
 }
 
 /// Like [`set_cookie`], but `SameSite=Strict`: cross-site links do not send it either.
 fn strict_cookie(name: &str, value: &str, ttl_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
-    build_cookie(name, value, ttl_secs, SameSite::Strict, site)
+    cookie_header(build_cookie(name, value, ttl_secs, site).same_site(SameSite::Strict))
 }
 
-fn build_cookie(
-    name: &str,
-    value: &str,
-    ttl_secs: u64,
-    same_site: SameSite,
-    site: &Site,
-) -> Result<HeaderValue, Problem> {
+/// Like [`set_cookie`], but scripts can read and remove it. Its value is always 1.
+pub(super) fn script_flag(name: &str, ttl_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
+    cookie_header(build_cookie(name, "1", ttl_secs, site).http_only(false))
+}
+
+fn build_cookie<'a>(name: &str, value: &'a str, ttl_secs: u64, site: &Site) -> cookie::CookieBuilder<'a> {
     let name = if site.is_https() { format!("__Host-{name}") } else { name.to_owned() };
     let lives = cookie::time::Duration::seconds(i64::try_from(ttl_secs).unwrap_or(i64::MAX));
-    let cookie = Cookie::build((name, value))
+    Cookie::build((name, value))
         .path("/")
         .http_only(true)
-        .same_site(same_site)
+        .same_site(SameSite::Lax)
         .secure(site.is_https())
-        .max_age(lives);
+        .max_age(lives)
+}
+
+fn cookie_header(cookie: cookie::CookieBuilder<'_>) -> Result<HeaderValue, Problem> {
     HeaderValue::from_str(&cookie.to_string()).map_err(Problem::internal)
 }
 

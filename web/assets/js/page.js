@@ -151,7 +151,13 @@ if (here.searchParams.has("pay") && !one("form[action$='/order']")) {
 
 startTimers();
 
+// A sign-out in another tab has cleared the local storage.
+addEventListener("storage", ({ key }) => {
+  if (key === null) sessionStorage.clear();
+});
+
 // Scripts that few pages need are loaded only there.
+if (document.cookie.includes("signed-out=1")) import("./sign-out.js").then(({ finishSignOut }) => finishSignOut());
 if (one("form[data-paying]")) import("./pay.js");
 if (one("[data-turn]")) import("./queue-banner.js");
 // A queue may be joined or left in another tab.

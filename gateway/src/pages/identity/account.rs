@@ -74,7 +74,7 @@ pub(crate) async fn handle_action(mut visit: Visit, headers: HeaderMap, form: Fo
             visit.render_identity_page(Topic::CloseUnpaid { orders: orders.collect() }, Forms::default()).await
         }
         Ok(ActionOutcome::Closed { is_emailed }) => {
-            super::sign_in::clear_browser_data(&mut visit)?;
+            super::sign_in::clear_browser_data(&mut visit, &headers)?;
             visit.render_step("closed", form_with_values(&[("emailed", if is_emailed { "1" } else { "" })])).await
         }
         Err(Ok(step)) => visit.redirect_to(&with_next_param(step, &format!("{ACCOUNT}?done=proved"))),

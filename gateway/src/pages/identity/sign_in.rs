@@ -129,12 +129,21 @@ pub(crate) async fn sign_out(visit: &mut Visit, headers: &HeaderMap) -> Result<(
     for caller in [visit.signed_in(), account_cookies::pending_session(&app, headers).await].into_iter().flatten() {
         with_retry(|| app.sessions.end_session(caller, None)).await?;
     }
-    clear_browser_data(visit)
+    clear_browser_data(visit, headers)
 }
 
 /// Clears the signed-in user's cookies and browser storage.
-pub(super) fn clear_browser_data(visit: &mut Visit) -> Result<(), Problem> {
+pub(super) fn clear_browser_data(visit: &mut Visit, headers: &HeaderMap) -> Result<(), Problem> {
     account_cookies::signed_out(&visit.app)?.into_iter().for_each(|cookie| visit.add_cookie(cookie));
-    visit.clears_storage = true;
+    clear_browser_storage(visit, headers)
+}
+
+/// Clears what scripts have stored. `Clear-Site-Data` would also delete unsynced scans, so a browser that has opened the
+/// scanner runs `sign-out.js` instead.
+pub(crate) fn clear_browser_storage(visit: &mut Visit, headers: &HeaderMap) -> Result<(), Problem> {
+    match account_cookies::storage_cleanup_cookie(&visit.app, headers)? {
+        Some(cookie) => visit.add_cookie(cookie),
+        None => visit.clears_storage = true,
+    }
     Ok(())
 }

@@ -1,9 +1,9 @@
 //! The ticket scanner, an installable page. It is public and the same for everybody, so that a device can store it for
 //! offline use. Its script authenticates each API call.
 
-use crate::http::cache_control;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
+use crate::http::{account_cookies, cache_control};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::show;
@@ -20,13 +20,14 @@ use vestibule_web::assets_url;
 use vestibule_web::views::ScannerPage;
 
 /// `GET /door/{id}`
-pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let showtime = with_retry(|| app.ctx.cache.showtime(id)).await?;
     let page = ScannerPage {
         show: show(&showtime, load_event(&app, &showtime).await.as_deref()),
         former_ids: app.ctx.cache.former_ids(id).await?.iter().map(ToString::to_string).collect(),
     };
+    visit.add_cookie(account_cookies::scanner_cookie(&app)?);
     let mut response = visit.render(StatusCode::OK, page, FrameSettings::default()).await?;
     // The vendored QR decoder starts its worker from a blob.
     let policy = format!("{CONTENT_SECURITY_POLICY}; manifest-src 'self'; worker-src 'self' blob:");

@@ -4,7 +4,7 @@
 use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
 use crate::http::session;
-use crate::pages::identity::sign_in::sign_out;
+use crate::pages::identity::sign_in::{clear_browser_storage, sign_out};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::{FrameSettings, Visit};
@@ -52,6 +52,8 @@ pub(crate) async fn sign_out_organiser(mut visit: Visit, parts: Parts, _: Form) 
     }
     if visit.caller.is_some_and(|caller| caller.session().is_ok()) {
         sign_out(&mut visit, &parts.headers).await?;
+    } else {
+        clear_browser_storage(&mut visit, &parts.headers)?;
     }
     let cookie = session::clear_organiser_cookie(&visit.app.ctx.site())?;
     visit.add_cookie(cookie);

@@ -124,6 +124,7 @@ impl<'a> Browser<'a> {
         if let Some(start) = html.find("<template id=\"queue-parts\">") {
             html.replace_range(start..start + html[start..].find("</template>").unwrap(), "<template>");
         }
+        assert!(!html.contains("We couldn’t accept this."), "{method} {path} is refused without a reason: {html}");
         Page { status: answer.status.as_u16(), headers: answer.headers, html }
     }
 }
