@@ -1,4 +1,5 @@
-//! The seating plan of the demo's arena: a floor, and two tiers in the shape of a horseshoe. Lengths are in centimetres.
+//! The seating plan of the demo's arena: a stage, a standing floor, and two tiers in the shape of a horseshoe. Lengths
+//! are in centimetres.
 
 use serde_json::{Value, json};
 use std::f64::consts::PI;
@@ -33,13 +34,28 @@ fn section(name: &str, category: &str, length: impl Fn(f64) -> f64, place: impl 
     json!({"name": name, "position": origin, "rows": (1..=ROWS).map(row).collect::<Value>()})
 }
 
+/// The stage, and two standing areas. The one at the back follows the curve of the tiers.
+fn floor() -> Value {
+    let rectangle = |top: f64, half_width: f64, height: f64, ours: Value| {
+        let size = json!({"width": 2.0 * half_width, "height": height});
+        json!({"shape": "rectangle", "position": {"x": -half_width, "y": top}, "rectangle": size, "x-vestibule": ours})
+    };
+    let stage = rectangle(-800.0, 900.0, 650.0, json!({"stage": true}));
+    let front = json!({"name": "Front standing", "capacity": 400, "category": "Premium"});
+    let front = rectangle(0.0, BLOCK, 1_300.0, front);
+    let curve = (0..=24).map(|step| (PI * f64::from(step) / 24.0).sin_cos());
+    let curve = curve.map(|(sin, cos)| (cos * BLOCK, (f64::from(STRAIGHT) + sin) * BLOCK));
+    let corners = [(-BLOCK, 1_400.0), (BLOCK, 1_400.0)].into_iter().chain(curve);
+    let back = json!({
+        "shape": "polygon",
+        "polygon": {"points": corners.map(|(x, y)| json!({"x": x as i64, "y": y as i64})).collect::<Value>()},
+        "x-vestibule": {"name": "Floor standing", "capacity": 1_600, "category": "Floor"},
+    });
+    json!({"position": {"x": 0, "y": 0}, "rows": [], "areas": [stage, front, back]})
+}
+
 pub(crate) fn plan() -> String {
-    let mut zones = Vec::new();
-    for (block, letter) in (0..2 * STRAIGHT).zip('A'..) {
-        let place =
-            |depth, share| ((f64::from(block % 2) - 1.0 + share) * BLOCK, f64::from(block / 2) * BLOCK + AISLE + depth);
-        zones.push(section(&format!("Floor {letter}"), if block < 2 { "Premium" } else { "Floor" }, |_| BLOCK, place));
-    }
+    let mut zones = vec![floor()];
     for (first, category, radius, curved) in [(101, "Lower", 1_300.0, 5), (201, "Upper", 2_400.0, 8)] {
         let end = f64::from(STRAIGHT);
         let angle = PI / f64::from(curved);
@@ -57,4 +73,13 @@ pub(crate) fn plan() -> String {
     }
     let categories = ["Premium", "Floor", "Lower", "Upper"].map(|name| json!({"name": name}));
     json!({"name": "Harbour Arena", "size": {"width": 6_600, "height": 7_700}, "categories": categories, "zones": zones}).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn arena_has_a_stage_and_a_standing_floor() {
+        let map = vestibule_engine::plan::import(super::plan().as_bytes()).unwrap();
+        assert_eq!((map.focus(), map.shapes.areas.len()), ([0, -475_000], 2));
+    }
 }

@@ -21,51 +21,59 @@ struct ShowDetails {
     picture_text: &'static str,
     /// Length, interval and doors in minutes, and the minimum age.
     numbers: [u32; 4],
-    address: &'static str,
+    /// `None` for a tour, which has several venues.
+    address: Option<&'static str>,
 }
 
-const SHOW_DETAILS: [ShowDetails; 6] = [
+const SHOW_DETAILS: [ShowDetails; 7] = [
     ShowDetails {
         title: "Winter Tales",
         poster: posters::draw_stage,
         picture_text: "An empty chair stands in a spotlight between red curtains.",
         numbers: [120, 20, 30, 0],
-        address: "Theatergasse 1",
+        address: Some("Theatergasse 1"),
     },
     ShowDetails {
         title: "Three Days Out",
         poster: || posters::draw(Motif::Sunrise),
         picture_text: "A yellow sun rises over dark red hills.",
         numbers: [54 * 60, 0, 0, 0],
-        address: "Uferweg 9",
+        address: Some("Uferweg 9"),
     },
     ShowDetails {
         title: "First Light",
         poster: || posters::draw(Motif::Sunrise),
         picture_text: "A yellow sun rises over dark red hills.",
         numbers: [135, 20, 45, 0],
-        address: "Theatergasse 1",
+        address: Some("Theatergasse 1"),
     },
     ShowDetails {
         title: "The Long Night",
         poster: || posters::draw(Motif::Beams),
         picture_text: "Beams of coloured light cross above a crowd.",
         numbers: [600, 0, 90, 18],
-        address: "Am Hafenkai 2",
+        address: Some("Am Hafenkai 2"),
     },
     ShowDetails {
         title: "Small Hours",
         poster: || posters::draw(Motif::Moon),
         picture_text: "A crescent moon stands over a town in which a few windows are lit.",
         numbers: [80, 0, 30, 12],
-        address: "3 Playhouse Lane",
+        address: Some("3 Playhouse Lane"),
     },
     ShowDetails {
         title: "Eight Chairs",
         poster: posters::draw_stage,
         picture_text: "An empty chair stands in a spotlight between red curtains.",
         numbers: [70, 0, 20, 12],
-        address: "Theatergasse 3",
+        address: Some("Theatergasse 3"),
+    },
+    ShowDetails {
+        title: "Northern Lights Tour",
+        poster: || posters::draw(Motif::Aurora),
+        picture_text: "Green and violet northern lights hang above dark mountains.",
+        numbers: [110, 0, 60, 0],
+        address: None,
     },
 ];
 
@@ -87,8 +95,9 @@ pub(crate) async fn describe_show(client: &Client, token: &Token, id: &EventId, 
     client.call(&endpoints::SET_FACTS, id).json(&facts).token(token).key(&client.new_key()).await?;
     let file = tokio::task::spawn_blocking(details.poster).await?;
     client.call(&endpoints::SET_PICTURE, id).file(file).token(token).key(&client.new_key()).await?;
+    let Some(address) = details.address else { return Ok(()) };
     let change = VenuePatch {
-        address: Some(details.address.to_owned()),
+        address: Some(address.to_owned()),
         access: Some("Step-free from the street. Wheelchair spaces have a companion seat beside them.".to_owned()),
         ..VenuePatch::default()
     };

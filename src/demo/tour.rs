@@ -100,3 +100,11 @@ pub(crate) async fn create_tour(client: &Client, token: &Token) -> anyhow::Resul
     client.call(&endpoints::OPEN_LINE, presale).token(token).key(&client.new_key()).await?;
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn tour_has_a_picture() {
+        assert!(crate::demo::show_details::has_details(super::TITLE));
+    }
+}

@@ -26,6 +26,8 @@ pub(crate) enum Feature {
     EndedRoomNotices,
     /// The engine merges a change of settings or of a profile, and refuses one that would overwrite somebody else's.
     SettingsPatches,
+    /// A seat map can have the outlines of its stage and its standing areas.
+    PlanShapes,
 }
 
 impl Feature {
@@ -35,6 +37,7 @@ impl Feature {
             | Self::KeyOwners
             | Self::UnnamedChannelCodes
             | Self::EndedRoomNotices
+            | Self::PlanShapes
             | Self::SettingsPatches => 7,
         }
     }
@@ -82,8 +85,11 @@ mod tests {
     fn features_begin_with_their_rules() {
         for level in LEVEL_SERVED_MIN..=LEVEL_MAX {
             let rules = Rules::at(level);
-            let features =
-                [(Feature::Reissue, rules.reissues_tickets), (Feature::KeyOwners, rules.ties_keys_to_members)];
+            let features = [
+                (Feature::Reissue, rules.reissues_tickets),
+                (Feature::KeyOwners, rules.ties_keys_to_members),
+                (Feature::PlanShapes, rules.plans_have_shapes),
+            ];
             for (feature, has_rule) in features {
                 assert_eq!(level >= feature.first_level(), has_rule, "{feature:?} at level {level}");
             }

@@ -43,7 +43,7 @@ pub(super) async fn create(
 ) -> ApiResult<MadeVenue> {
     caller.organiser()?.organisation()?;
     let body = body.read(&app, app.ctx.config.plan_len_max).await?;
-    let (new, read) = app
+    let (new, mut read) = app
         .ctx
         .file_pool
         .run(move || {
@@ -58,7 +58,10 @@ pub(super) async fn create(
             Ok::<_, Problem>((new, read))
         })
         .await??;
-    let map = Arc::new(read.map);
+    let mut map = Arc::new(read.map);
+    if let Some(warning) = app.catalogue.drop_unsupported_shapes(&mut map).await? {
+        read.warnings.push("plan".into(), "the plan".into(), warning);
+    }
     let zone = new.time_zone.clone();
     let written = app.catalogue.create_venue(caller, &key, new, Arc::clone(&map)).await?;
     let (venue, version) = written.value;

@@ -5,7 +5,8 @@ use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use std::collections::BTreeMap;
 use vestibule_web::views::{
     ChangeShow, Forms, NewVenuePage, OrganisationPage, PerformanceLink, PerformanceNav, PlanCorrection, PlanLabel,
-    PlanLabels, PlannerFieldError, PriceChange, SubmittedField, UnfinishedJob, VenueListPage, VenuePage, VenueStep,
+    PlanLabels, PlanShape, PlannerFieldError, PriceChange, SubmittedField, UnfinishedJob, VenueListPage, VenuePage,
+    VenueStep,
 };
 
 fn venue_step(samples: &[Sample], name: &str) -> VenueStep {
@@ -25,6 +26,14 @@ fn forms(wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let mut labels = PlanLabels::default();
+    let shape = |name: &str, top: i64| PlanShape {
+        points: format!("40,{top} 160,{top} 160,{0} 40,{0}", top + 16),
+        label: PlanLabel { name: name.to_owned(), x: 100, y: top + 8 },
+        font_size: 10,
+        band: 1,
+    };
+    labels.stage = Some(shape("", -54));
+    labels.areas.push(shape("Standing", -35));
     labels.sections.push(PlanLabel { name: "Stalls".to_owned(), x: 100, y: 5 });
     labels.rows =
         ('A'..='T').zip((5..).step_by(10)).map(|(name, y)| PlanLabel { name: name.to_string(), x: 5, y }).collect();

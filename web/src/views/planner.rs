@@ -432,6 +432,23 @@ pub struct PlanLabels {
     pub bands: Vec<String>,
     /// How far the stage is moved down, to make room for a section behind it.
     pub stage_offset: i64,
+    /// The stage, if the plan draws it. Otherwise it is shown at the top.
+    pub stage: Option<PlanShape>,
+    /// The standing areas that the plan draws, largest first.
+    pub areas: Vec<PlanShape>,
+}
+
+/// The outline of the stage or of a standing area.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PlanShape {
+    /// The corners, as an SVG polygon lists them.
+    pub points: String,
+    /// An area's name, at the centre of the outline.
+    pub label: PlanLabel,
+    /// The font size at which the label suits the outline.
+    pub font_size: i64,
+    /// An area's price band: an index into [`PlanLabels::bands`].
+    pub band: usize,
 }
 
 /// The name of a section or row, at a point of the drawing.

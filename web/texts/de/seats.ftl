@@ -165,6 +165,10 @@ map-limit = { $max ->
    *[other] Sie können bis zu { $max } Tickets wählen.
 }
 map-changed = Ihr Warenkorb wurde in einem anderen Tab oder auf einem anderen Gerät geändert.
+map-new-prices = Die Preise haben sich geändert. Diese Seite zeigt jetzt die aktuellen.
+map-tier-short = Zum günstigeren Preis gibt es nicht mehr genug Tickets. Ihr Warenkorb zeigt, was Sie bezahlen.
+basket-restricted = Enthält einen Platz mit eingeschränkter Sicht
+row-some-restricted = teils eingeschränkte Sicht
 map-paying = Diese Plätze werden gerade bezahlt und lassen sich deshalb nicht ändern.
 map-offline = Keine Verbindung. Was im Warenkorb liegt, bleibt reserviert. Bitte versuchen Sie es noch einmal.
 map-searching = Suche läuft …
@@ -181,6 +185,8 @@ map-is-opened = mit Ihrem Code freigeschaltet
 map-take = In den Warenkorb
 map-give-back = Platz entfernen
 map-stage = Bühne
+map-in-basket = { $count } im Warenkorb
+map-take-another = Noch einen hinzufügen
 
 ## Wie ein Formular ausging
 

@@ -165,6 +165,10 @@ map-limit = { $max ->
    *[other] You can choose up to { $max } tickets.
 }
 map-changed = Your basket was updated in another tab or on another device.
+map-new-prices = Prices have changed. This page now shows the current ones.
+map-tier-short = Not enough tickets are left at the lower price. Your basket shows what you’ll pay.
+basket-restricted = Includes a seat with a restricted view
+row-some-restricted = some seats with restricted view
 map-paying = A payment for these seats is in progress, so they can’t be changed.
 map-offline = You’re offline. We’re still holding the tickets in your basket. Please try again.
 map-searching = Searching…
@@ -181,6 +185,8 @@ map-is-opened = unlocked by your code
 map-take = Add to basket
 map-give-back = Remove seat
 map-stage = Stage
+map-in-basket = { $count } in your basket
+map-take-another = Add another
 
 ## Form results
 

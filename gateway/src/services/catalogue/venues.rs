@@ -1,6 +1,7 @@
 //! Venue creation from imported seating plans and seat lists.
 
 use super::service::CatalogueService;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::list_lines::list_lines;
@@ -18,7 +19,7 @@ use vestibule_api::bodies::preview::ListLines;
 use vestibule_engine::plan::{self, Answers, ExtraArea, PlanProblems, Question};
 use vestibule_engine::{
     ChangeProfile, CreateVenue, DescribeVenue, DirectoryCommand, GetProfiles, GetVenues, Outcome, Profile, ProfileOf,
-    SeatMap, Timestamp, VenueDetails, VenueId,
+    SeatMap, Shapes, Timestamp, VenueDetails, VenueId,
 };
 use vestibule_seatlist::{CategoryPrice, ListedTicketType};
 
@@ -155,6 +156,17 @@ pub(in crate::services) fn time_zone(name: &str) -> Result<String, ServiceError>
 }
 
 impl CatalogueService {
+    /// Removes the outlines from a map if the cluster cannot store them yet. Returns a warning if it did.
+    pub(crate) async fn drop_unsupported_shapes(&self, map: &mut Arc<SeatMap>) -> Result<Option<String>, ServiceError> {
+        if map.shapes.is_empty() || self.ctx.level.supports(Feature::PlanShapes).await? {
+            return Ok(None);
+        }
+        Arc::make_mut(map).shapes = Shapes::default();
+        let warning = "the map will not show the stage and the standing areas as drawn, because the servers are being \
+                       upgraded: upload the plan again afterwards";
+        Ok(Some(warning.to_owned()))
+    }
+
     /// Creates a venue from validated details. Returns its id and layout version.
     ///
     /// The venue and its time zone take two commands. Both request ids are derived from the idempotency key, so a retry

@@ -6,3 +6,4 @@ mod concurrent_forms;
 mod search;
 mod settings;
 mod venue_files;
+mod venue_shapes;

@@ -3,12 +3,13 @@
 
 use crate::services::BEHIND_STAGE_FIELD;
 use serde_json::Value;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::ops::Range;
 use vestibule_engine::plan::PlanProblems;
-use vestibule_engine::{Profile, SEAT_BLOCKED, SeatMap, Section};
-use vestibule_web::views::{Drawing, PlanLabel, PlanLabels};
+use vestibule_engine::{Polygon, Profile, SEAT_BLOCKED, SeatMap, Section};
+use vestibule_web::views::{Drawing, PlanLabel, PlanLabels, PlanShape};
 
 /// If a venue has more seats, only some of them are drawn.
 const SEATS_MAX: usize = 20_000;
@@ -45,13 +46,37 @@ fn dots_of(map: &SeatMap) -> Vec<Dot> {
 /// Draws and labels a venue, marking the seats that are not for sale.
 pub(in crate::pages::organiser) fn draw_venue(map: &SeatMap, profile: &Profile) -> (Option<Drawing>, PlanLabels) {
     let mut dots = dots_of(map);
-    let behind = profile.get(BEHIND_STAGE_FIELD).and_then(|name| section_ranges(map).find(|(it, _)| it.name == *name));
-    let depth = behind.and_then(|(_, seats)| move_behind_stage(&mut dots, seats));
-    let Some(projection) = Projection::of(&dots) else { return (None, PlanLabels::default()) };
+    let outlines = map.shapes.stage.iter().chain(map.shapes.areas.values());
+    let corners: Vec<[f64; 2]> = outlines.flat_map(|it| &it.0).map(|corner| corner.map(f64::from)).collect();
+    // A plan that draws its stage already has every section in its place.
+    let behind = if map.shapes.stage.is_some() { None } else { profile.get(BEHIND_STAGE_FIELD) };
+    let behind = behind.and_then(|name| section_ranges(map).find(|(it, _)| it.name == *name));
+    let depth = behind.and_then(|(_, seats)| move_behind_stage(&mut dots, seats, &corners));
+    let Some(projection) = Projection::of(&dots, &corners) else { return (None, PlanLabels::default()) };
     let points: Vec<[i64; 2]> = dots.iter().map(|dot| projection.apply(dot.x, dot.y)).collect();
     let mut labels = label(map, &points);
     labels.stage_offset = (depth.unwrap_or_default() * projection.scale).round() as i64;
-    (draw(&dots), labels)
+    labels.stage = map.shapes.stage.as_ref().map(|stage| draw_shape(stage, "", 0, &projection));
+    let mut areas: Vec<_> =
+        map.shapes.areas.iter().filter_map(|(&id, outline)| Some((map.area(id)?, outline))).collect();
+    areas.sort_by_key(|(_, outline)| {
+        let [[left, top], [right, bottom]] = outline.bounds();
+        Reverse((right - left) * (bottom - top))
+    });
+    let areas = areas.into_iter();
+    labels.areas = areas.map(|(area, it)| draw_shape(it, &area.name, area.category.0.into(), &projection)).collect();
+    (Some(draw(&dots, &projection)), labels)
+}
+
+fn draw_shape(outline: &Polygon, name: &str, band: usize, projection: &Projection) -> PlanShape {
+    let corners = outline.0.iter().map(|&[x, y]| projection.apply(x.into(), y.into()));
+    let points = corners.map(|[x, y]| format!("{x},{y}")).collect::<Vec<_>>().join(" ");
+    let [[left, top], [right, bottom]] = outline.bounds().map(|[x, y]| projection.apply(x as f64, y as f64));
+    // The stage has no name here, and its label has about six letters.
+    let letters = name.chars().count().max(6) as i64;
+    let font_size = ((right - left) / letters).min((bottom - top) / 3).max(9);
+    let label = PlanLabel { name: name.to_owned(), x: left.midpoint(right), y: top.midpoint(bottom) };
+    PlanShape { points, label, font_size, band }
 }
 
 /// Each section with the positions of its seats among all seats.
@@ -65,10 +90,10 @@ fn section_ranges(map: &SeatMap) -> impl Iterator<Item = (&Section, Range<usize>
 
 /// Turns a section round and centres it behind the stage. Returns the distance from its back row to the front of the
 /// other sections, or `None` if it is empty or the only one.
-fn move_behind_stage(dots: &mut [Dot], seats: Range<usize>) -> Option<f64> {
+fn move_behind_stage(dots: &mut [Dot], seats: Range<usize>, corners: &[[f64; 2]]) -> Option<f64> {
     let gap = STAGE_DEPTH * pitch(dots);
-    let own = Projection::of(&dots[seats.clone()])?;
-    let others = Projection::of(&[&dots[..seats.start], &dots[seats.end..]].concat())?;
+    let own = Projection::of(&dots[seats.clone()], &[])?;
+    let others = Projection::of(&[&dots[..seats.start], &dots[seats.end..]].concat(), corners)?;
     for dot in &mut dots[seats] {
         dot.x = f64::midpoint(others.left, others.right) + f64::midpoint(own.left, own.right) - dot.x;
         dot.y = others.top - gap - (dot.y - own.top);
@@ -147,7 +172,7 @@ pub(super) fn draw_invalid_plan(plan: &str, problems: &PlanProblems) -> Option<D
             }
         }
     }
-    draw(&dots)
+    Some(draw(&dots, &Projection::of(&dots, &[])?))
 }
 
 fn list<'a>(of: &'a Value, name: &str) -> &'a [Value] {
@@ -172,13 +197,14 @@ struct Projection {
 }
 
 impl Projection {
-    fn of(dots: &[Dot]) -> Option<Self> {
-        let bounds = |side: fn(&Dot) -> f64| {
-            let sides = || dots.iter().map(side);
+    /// Covers the seats and the `corners` of outlines. `None` if there are no seats.
+    fn of(dots: &[Dot], corners: &[[f64; 2]]) -> Option<Self> {
+        let bounds = |axis: usize| {
+            let sides = || dots.iter().map(|dot| [dot.x, dot.y]).chain(corners.iter().copied()).map(|at| at[axis]);
             (sides().fold(f64::INFINITY, f64::min), sides().fold(f64::NEG_INFINITY, f64::max))
         };
-        let (left, right) = bounds(|dot| dot.x);
-        let (top, bottom) = bounds(|dot| dot.y);
+        let (left, right) = bounds(0);
+        let (top, bottom) = bounds(1);
         if dots.is_empty() || ![left, right, top, bottom].iter().all(|side| side.is_finite()) {
             return None;
         }
@@ -192,8 +218,7 @@ impl Projection {
     }
 }
 
-fn draw(dots: &[Dot]) -> Option<Drawing> {
-    let projection = Projection::of(dots)?;
+fn draw(dots: &[Dot], projection: &Projection) -> Drawing {
     let [width, height] = projection.apply(projection.right, projection.bottom).map(|side| side + PITCH as i64 / 2);
     let mut drawing = Drawing { width, height, ..Drawing::default() };
     let step = dots.len().div_ceil(SEATS_MAX);
@@ -210,7 +235,7 @@ fn draw(dots: &[Dot]) -> Option<Drawing> {
             let _ = write!(drawing.seats[dot.group], "M{x} {y}h0");
         }
     }
-    Some(drawing)
+    drawing
 }
 
 #[cfg(test)]
@@ -252,6 +277,17 @@ mod tests {
         let y_of = |row: &str| labels.rows.iter().rfind(|it| it.name == row).unwrap().y;
         assert!(y_of("H") < y_of("A"));
         assert_eq!(behind("Gods"), draw_venue(&map, &Profile::new()));
+    }
+
+    #[test]
+    fn drawn_stage_is_in_the_drawing_and_moves_no_section() {
+        let mut map = plan::import(plan::theatre().as_bytes()).unwrap();
+        map.shapes.stage = Some(Polygon(vec![[-900_000, 900_000], [0, 900_000], [0, 1_800_000]]));
+        let drawn = draw_venue(&map, &Profile::from([(BEHIND_STAGE_FIELD.to_owned(), "Balcony".to_owned())]));
+        assert_eq!(drawn, draw_venue(&map, &Profile::new()));
+        let stage = drawn.1.stage.unwrap();
+        assert!(stage.points.starts_with("5,"), "{}", stage.points);
+        assert!(seats_in(&drawn.0.unwrap()).iter().all(|[x, _]| *x > stage.label.x));
     }
 
     #[test]

@@ -199,6 +199,9 @@ pub(in crate::pages::organiser) async fn find_or_create(
     known: &[VenueDetails],
     parsed: &mut ParsedVenue,
 ) -> Result<VenueId, Problem> {
+    if let Some(message) = app.catalogue.drop_unsupported_shapes(&mut parsed.map).await? {
+        parsed.notes.push(PlanNote { place: "the file".to_owned(), message });
+    }
     let venue = match find_identical(app, known, parsed).await? {
         Some(venue) => venue,
         None => {
