@@ -2,6 +2,7 @@
 
 mod about;
 pub(crate) mod email;
+mod form_errors;
 mod personal;
 pub(crate) mod queue_banner;
 
@@ -36,8 +37,13 @@ pub struct RenderError(pub(crate) String);
 
 /// Renders a page as a complete HTML document. [`PageView`] has an example.
 pub fn render_page(view: &dyn PageView, frame: &Frame) -> Result<String, RenderError> {
-    let template = environment_for(view.language(frame))?.get_template(view.template()).map_err(RenderError::new)?;
-    template.render(context(view, frame)).map_err(RenderError::new)
+    let language = view.language(frame);
+    let pages = environment_for(language)?;
+    let values = view.to_value();
+    let errors = form_errors::find(&values);
+    let template = pages.get_template(view.template()).map_err(RenderError::new)?;
+    let html = template.render(context(view, values, frame)).map_err(RenderError::new)?;
+    form_errors::show_all(html, &errors, frame.is_refused, pages, texts_for(language)?)
 }
 
 /// Looks up a message without variables, such as a column header of an export.
@@ -94,7 +100,7 @@ struct Renewal<'a> {
     path: &'a str,
 }
 
-fn context(view: &dyn PageView, frame: &Frame) -> Value {
+fn context(view: &dyn PageView, values: Value, frame: &Frame) -> Value {
     // Browsers interpret a path such as `//host` as a URL on another host.
     let path = match frame.path.as_bytes() {
         [b'/', b'/' | b'\\', ..] => "/",
@@ -115,8 +121,8 @@ fn context(view: &dyn PageView, frame: &Frame) -> Value {
         renew: refresh.map(|it| Renewal { seconds: it.seconds.max(1), path: it.path.unwrap_or(path) }),
     };
     let view = match view.derived_list(path) {
-        Some(list) => context! { list, ..view.to_value() },
-        None => view.to_value(),
+        Some(list) => context! { list, ..values },
+        None => values,
     };
     context! { view, frame => Serde(&frame) }
 }

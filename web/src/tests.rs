@@ -1,6 +1,7 @@
 //! Tests for all pages: they render, and all messages exist.
 
 mod escaping;
+mod form_errors;
 
 use crate::{
     Frame, Language, render_page,

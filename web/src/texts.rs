@@ -70,6 +70,11 @@ impl Texts {
         self.fixed.get(id)
     }
 
+    /// Whether a message without variables exists.
+    pub(crate) fn has_fixed(&self, id: &str) -> bool {
+        self.fixed.contains_key(id)
+    }
+
     /// The id of a message's variant for rooms, which speaks of a site instead of a sale.
     pub(crate) fn room_variant(&self, id: &str) -> Option<&str> {
         self.room_variants.get(id).map(String::as_str)

@@ -10,7 +10,7 @@ pub struct Forms {
     pub values: BTreeMap<String, String>,
     /// The stored values, for a page that shows them apart from its form.
     pub saved: BTreeMap<String, String>,
-    /// Validation errors by field, as suffixes of the Fluent key `amend-wrong-`.
+    /// Errors by field, as suffixes of the Fluent key `form-error-`. One without a field appears at the top of the page.
     pub wrong: BTreeMap<String, &'static str>,
     /// The form that was just saved.
     pub done: Option<String>,

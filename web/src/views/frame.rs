@@ -62,6 +62,9 @@ pub struct Frame {
     pub seen: BTreeMap<String, String>,
     /// Set if nothing was saved, because somebody else has changed the record. It lists their changes, as far as known.
     pub conflicts: Option<Vec<SavedField>>,
+    /// Whether the page answers a rejected form. It then shows an error, even if its template has none to show.
+    #[serde(skip)]
+    pub is_refused: bool,
 }
 
 impl Frame {

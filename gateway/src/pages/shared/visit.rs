@@ -337,6 +337,7 @@ impl Visit {
             frame.renew_after = settings.refresh_secs;
             frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
             frame.still = self.is_refresh_disabled;
+            frame.is_refused = status == StatusCode::UNPROCESSABLE_ENTITY;
             let may_compress = match view.compression() {
                 Compression::Never => false,
                 Compression::UnlessReflecting => status == StatusCode::OK && has_fixed_query,
