@@ -26,6 +26,8 @@ pub(crate) enum Feature {
     EndedRoomNotices,
     /// The engine merges a change of settings or of a profile, and refuses one that would overwrite somebody else's.
     SettingsPatches,
+    /// An unconfirmed account can ask for another address.
+    AddressCorrection,
     /// A seat map can have the outlines of its stage and its standing areas.
     PlanShapes,
 }
@@ -37,6 +39,7 @@ impl Feature {
             | Self::KeyOwners
             | Self::UnnamedChannelCodes
             | Self::EndedRoomNotices
+            | Self::AddressCorrection
             | Self::PlanShapes
             | Self::SettingsPatches => 7,
         }
@@ -88,6 +91,7 @@ mod tests {
             let features = [
                 (Feature::Reissue, rules.reissues_tickets),
                 (Feature::KeyOwners, rules.ties_keys_to_members),
+                (Feature::AddressCorrection, rules.corrects_unconfirmed_addresses),
                 (Feature::PlanShapes, rules.plans_have_shapes),
             ];
             for (feature, has_rule) in features {

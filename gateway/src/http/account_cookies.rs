@@ -6,6 +6,8 @@ use super::session::{self, Session, buyer_cookie, clear_organiser_cookie, cookie
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::{AppState, IssuedSession, SignInContext};
 use crate::tokens::Caller;
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, HeaderValue, header};
 use vestibule_engine::AuthLevel;
 
@@ -112,11 +114,13 @@ pub(crate) fn login_state_cookie(app: &AppState, kept: &str) -> Result<HeaderVal
     set_cookie("login", kept, if kept.is_empty() { 0 } else { PENDING_SECS }, &app.ctx.site())
 }
 
-/// Remembers the sale that a buyer registered for, for the lifetime of the email confirmation link.
-pub(crate) fn intended_sale_cookie(
-    app: &AppState,
-    sale: Option<vestibule_engine::ShowtimeId>,
-) -> Result<HeaderValue, Problem> {
-    let (value, lives_secs) = sale.map_or((String::new(), 0), |sale| (sale.to_string(), 24 * 60 * 60));
-    set_cookie("wanted", &value, lives_secs, &app.ctx.site())
+/// Remembers the path to return to after an emailed link, for the lifetime of the longest link. `None` forgets it.
+pub(crate) fn return_path_cookie(app: &AppState, path: Option<&str>) -> Result<HeaderValue, Problem> {
+    let lives_secs = if path.is_some() { 24 * 60 * 60 } else { 0 };
+    set_cookie("wanted", &BASE64_URL_SAFE_NO_PAD.encode(path.unwrap_or_default()), lives_secs, &app.ctx.site())
+}
+
+/// The path in [`return_path_cookie`]. It is untrusted.
+pub(crate) fn return_path(app: &AppState, headers: &HeaderMap) -> Option<String> {
+    String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(cookie(headers, "wanted", &app.ctx.site())?).ok()?).ok()
 }

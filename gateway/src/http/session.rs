@@ -6,7 +6,7 @@
 //! | `organiser`        | an organiser's access token, read only by organiser routes |
 //! | `pending`          | the token of a session that is awaiting its second factor |
 //! | `login`            | the state of a sign-in at an identity provider |
-//! | `wanted`           | the showtime that a buyer registered for, until their email is confirmed |
+//! | `wanted`           | the page to return to after an emailed link |
 //! | `place-showtime_…` | a place token, shared from another device, for the buyer's holdings in that showtime |
 //! | `code-showtime_…`  | an access code for a channel of that showtime |
 //! | `return-room…`     | the path that takes the visitor back to that room's site |
@@ -20,7 +20,7 @@
 
 use super::extract::PathParams;
 use super::problem::Problem;
-use crate::common::error::ServiceError;
+use crate::common::error::{ServiceError, TokenError};
 use crate::common::site::Site;
 use crate::services::AppState;
 use crate::tokens::{AuthSource, Caller, Grant, Verified};
@@ -233,6 +233,12 @@ pub(crate) async fn organiser(app: &AppState, parts: &Parts) -> Result<Option<(C
         _ => None,
     };
     Ok(Some((verified.caller, cookie)))
+}
+
+/// Whether this browser's organiser cookie is of somebody who is no longer in the team.
+pub(crate) async fn is_former_member(app: &AppState, headers: &HeaderMap) -> bool {
+    let Some(token) = cookie(headers, ORGANISER_COOKIE, &app.ctx.site()) else { return false };
+    matches!(app.sessions.authenticate(&token, false).await, Err(ServiceError::Token(TokenError::Revoked)))
 }
 
 /// Builds the organiser cookie. `signed_in_at` is in Unix seconds. Returns `None` after the absolute timeout.

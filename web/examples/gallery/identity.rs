@@ -9,11 +9,13 @@ use vestibule_web::views::{
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
-    invited-new invited-known invited-other no-scope no-house authorize leaving vouched find found unsubscribe unsubscribed";
+    invited-new invited-known invited-other no-scope no-house authorize leaving vouched find found unsubscribe unsubscribed \
+    move-password move-sign-in unverified former-member";
 const SUCCESS_KEYS: &str =
     "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody factors-reset";
 const ERROR_KEYS: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
-    no-mail has-shows name provider within-year showtimes months count codes invitation used entry network passwords-busy other-teams";
+    no-mail has-shows name provider within-year showtimes months count codes invitation used entry network passwords-busy other-teams \
+    mail-quota signed-out unverified registered no-room has-place";
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
     draft publish tour round move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
@@ -199,6 +201,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     add(samples, "work", Topic::Work { organisations: organisations.clone() }, &[]);
     let full = AccountView {
         email: Some(ANN.1.to_owned()),
+        is_confirmed: true,
         new_email: Some("ann@example.net".to_owned()),
         has_password: true,
         has_app: true,
@@ -211,6 +214,10 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
         ..AccountView::default()
     };
     add(samples, "account", Topic::Account(Box::new(full)), &[("name", "Ann Byrne"), ("reminders", "1")]);
+    let unverified = AccountView { email: Some(ANN.1.to_owned()), has_password: true, ..AccountView::default() };
+    add(samples, "account-unverified", Topic::Account(Box::new(unverified)), &[]);
+    add(samples, "refused", sign_in(), &[]);
+    samples.last_mut().expect("it was just added").frame.is_refused = true;
     let linked = AccountView { email: Some(ANN.1.to_owned()), is_confirmed: true, ..AccountView::default() };
     add(samples, "account-linked", Topic::Account(Box::new(linked.clone())), &[]);
     add(samples, "account-password", Topic::Account(Box::new(AccountView { has_password: true, ..linked })), &[]);

@@ -2,7 +2,7 @@
 
 use super::shared::{
     ACCOUNT, PageResult, SIGN_IN, form_with_confirmation, form_with_error, form_with_values, parse_language, password,
-    providers, to_credential_error, unknown_action, with_next_param,
+    providers, to_credential_error, to_email_error, to_field_error, unknown_action, with_next_param,
 };
 use super::sign_in::sign_out;
 use super::two_factor::{add_passkey, new_passkey, render_recovery_codes, required_auth_step};
@@ -40,6 +40,8 @@ enum ActionOutcome {
     Closed {
         is_emailed: bool,
     },
+    /// The action needs a verified email address.
+    Unverified,
 }
 
 pub(super) fn membership_row(Membership { organisation, organisation_name, role }: Membership) -> Listed {
@@ -77,15 +79,23 @@ pub(crate) async fn handle_action(mut visit: Visit, headers: HeaderMap, form: Fo
             super::sign_in::clear_browser_data(&mut visit, &headers)?;
             visit.render_step("closed", form_with_values(&[("emailed", if is_emailed { "1" } else { "" })])).await
         }
+        Ok(ActionOutcome::Unverified) => {
+            render_page(visit, form_with_error(&form, &[], ("page", "unverified")), None).await
+        }
         Err(Ok(step)) => visit.redirect_to(&with_next_param(step, &format!("{ACCOUNT}?done=proved"))),
         Err(Err(problem)) if problem.code() == Code::VersionMismatch => {
             visit.note_conflict(problem)?;
             render_page(visit, Forms::default(), Some(&form)).await
         }
         Err(Err(problem)) => {
-            let refusal = ("page", if form.text("do") == "link" { "provider" } else { "passkey" });
+            let error = match form.text("do") {
+                "resend" | "email" => to_email_error(problem),
+                "link" => to_credential_error(problem, ("page", "provider")),
+                "passkey" => to_credential_error(problem, ("page", "passkey")),
+                _ => to_field_error(problem),
+            };
             let kept: Vec<_> = ["name", "email"].into_iter().filter(|name| form.has(name)).collect();
-            let forms = form_with_error(&form, &kept, to_credential_error(problem, refusal)?);
+            let forms = form_with_error(&form, &kept, error?);
             render_page(visit, forms, (form.text("do") == "wishes").then_some(&form)).await
         }
     }
@@ -95,7 +105,15 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
     let id = form.text("id");
     let saved = ActionOutcome::Message("saved");
     let removed = ActionOutcome::Message("removed");
+    let account = async || app.sessions.get_own_account(caller).await.map(|own| own.account);
     let (changed, did): (Result<(), ServiceError>, _) = match form.text("do") {
+        "passkey" | "recovery" | "remove-passkey" | "remove-app" | "link" if account().await?.ends_at().is_some() => {
+            return Ok(ActionOutcome::Unverified);
+        }
+        // The link was opened on another device, while this page still offered to resend it.
+        "resend" if account().await.is_ok_and(|it| it.is_confirmed && it.new_email.is_none()) => {
+            return Ok(ActionOutcome::Message("confirmed"));
+        }
         "wishes" => {
             let form =
                 form.merged_with(&preference_fields(&app.sessions.get_own_account(caller).await?.account.wishes))?;

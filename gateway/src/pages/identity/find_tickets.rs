@@ -1,6 +1,6 @@
 //! "Find my tickets": emails a buyer the links of their tickets, without an account.
 
-use super::shared::{PageResult, form_with_error, form_with_values, to_field_error};
+use super::shared::{PageResult, form_with_error, form_with_values, to_email_error};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::visit::Visit;
 use vestibule_web::views::Forms;
@@ -19,7 +19,7 @@ pub(crate) async fn submit(visit: Visit, form: Form) -> PageResult {
             visit.render_step("found", form_with_values(&values)).await
         }
         Err(error) => {
-            visit.render_step("find", form_with_error(&form, &["email"], to_field_error(error.into())?)).await
+            visit.render_step("find", form_with_error(&form, &["email"], to_email_error(error.into())?)).await
         }
     }
 }

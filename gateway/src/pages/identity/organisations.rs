@@ -1,7 +1,7 @@
 //! The page where operators create, rename and close organisations, and invite their first admin.
 
 use super::shared::{
-    PageResult, form_with_confirmation, form_with_error, form_with_values, to_field_error, unknown_action,
+    PageResult, form_with_confirmation, form_with_error, form_with_values, to_invitation_error, unknown_action,
 };
 use crate::http::extract::Query;
 use crate::pages::shared::edits::Field;
@@ -9,6 +9,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
+use vestibule_api::Code;
 use vestibule_engine::{MemberRole, OrganisationId};
 use vestibule_web::views::{Forms, OrganisationRow, Topic};
 
@@ -52,23 +53,24 @@ pub(crate) async fn change(caller: Caller, mut visit: Visit, form: Form) -> Page
         }
         _ => return Err(unknown_action()),
     };
-    match changed.map_err(to_field_error) {
+    let problem = match changed {
         Ok(id) => {
-            visit.redirect_to(&format!("{PATH}?id={id}&done={}", if what == "invite" { "invited" } else { "saved" }))
+            let done = if what == "invite" { "invited" } else { "saved" };
+            return visit.redirect_to(&format!("{PATH}?id={id}&done={done}"));
         }
-        Err(wrong) if what == "make" => render_page(visit, form_with_error(&form, &["name"], wrong?)).await,
-        Err(wrong) => {
-            render_page(
-                visit,
-                form_with_error(
-                    &form,
-                    &["id"],
-                    ("page", if what == "rename" { wrong.map(|_| "exists")? } else { wrong?.1 }),
-                ),
-            )
-            .await
-        }
-    }
+        Err(problem) => problem,
+    };
+    let (field, why) = match problem.code() {
+        Code::AlreadyExists if what != "invite" => ("name", "exists"),
+        _ => to_invitation_error(problem)?,
+    };
+    // The field `name` belongs to the form that creates an organisation, and to no row's form.
+    let forms = if what == "make" {
+        form_with_error(&form, &["name"], (field, why))
+    } else {
+        form_with_error(&form, &["id"], ("page", why))
+    };
+    render_page(visit, forms).await
 }
 
 /// Each organisation has a form whose input is `name`, so the field has the organisation's id as its name.

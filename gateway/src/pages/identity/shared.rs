@@ -64,8 +64,8 @@ pub(super) fn form_with_confirmation(query: &Query) -> Forms {
     Forms { done: query.text("done").filter(|written| DONE.contains(written)).map(str::to_owned), ..Forms::default() }
 }
 
-/// Builds form state with the submitted values of the `kept` fields and one error. The field name `page` marks an error
-/// of the whole form.
+/// Builds form state with the submitted values of the `kept` fields and one error. An error of the whole form has the
+/// field name `page`.
 pub(super) fn form_with_error(form: &Form, kept: &[&str], (field, why): (&str, &'static str)) -> Forms {
     let mut forms = form_with_values(&kept.iter().map(|&name| (name, form.text(name))).collect::<Vec<_>>());
     forms.wrong.insert(field.to_owned(), why);
@@ -83,7 +83,6 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
         (Code::AddressTaken, _) => ("page", "in-use"),
         (Code::LastWay, _) => ("page", "last-way"),
         (Code::LastAdmin, _) => ("page", "last-admin"),
-        (Code::AlreadyExists, _) => ("email", "member"),
         (Code::AtCapacity | Code::LimitReached, _) => ("page", "full"),
         (Code::NotRelayed, _) => ("page", "no-mail"),
         (Code::InUse, _) => ("page", "has-shows"),
@@ -106,6 +105,25 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
         (_, "dates") => ("page", "code-dates"),
         _ => return Err(problem),
     })
+}
+
+/// Like [`to_field_error`], for a form that has an address emailed. The error is the same with and without an account.
+pub(super) fn to_email_error(problem: Problem) -> Result<(&'static str, &'static str), Problem> {
+    if problem.code() == Code::TooManyTries { Ok(("page", "mail-quota")) } else { to_field_error(problem) }
+}
+
+/// Like [`to_field_error`], for a form that creates an account.
+pub(super) fn to_registration_error(problem: Problem) -> Result<(&'static str, &'static str), Problem> {
+    match problem.code() {
+        Code::AlreadyExists => Ok(("page", "registered")),
+        Code::AtCapacity => Ok(("page", "no-room")),
+        _ => to_field_error(problem),
+    }
+}
+
+/// Like [`to_field_error`], for a form that invites a member.
+pub(super) fn to_invitation_error(problem: Problem) -> Result<(&'static str, &'static str), Problem> {
+    if problem.code() == Code::AlreadyExists { Ok(("email", "member")) } else { to_field_error(problem) }
 }
 
 /// Like [`to_field_error`], for a form that submits a password, code or passkey. `refusal` is the error for rejected
@@ -160,6 +178,18 @@ impl Visit {
     /// The `?next=` redirect target, or the account page by default.
     pub(super) fn next_path(&self) -> String {
         self.next_param().unwrap_or_else(|| ACCOUNT.to_owned())
+    }
+
+    /// Remembers the `?next=` target until an emailed link is opened in this browser.
+    pub(super) fn remember_next(&mut self) -> Result<(), Problem> {
+        self.add_cookie(account_cookies::return_path_cookie(&self.app, self.next_param().as_deref())?);
+        Ok(())
+    }
+
+    /// Returns and forgets the target of [`Self::remember_next`].
+    pub(super) fn take_remembered_next(&mut self, headers: &HeaderMap) -> Result<Option<String>, Problem> {
+        self.add_cookie(account_cookies::return_path_cookie(&self.app, None)?);
+        Ok(account_cookies::return_path(&self.app, headers).filter(|path| is_local_path(path)))
     }
 
     /// Redirects without a confirmation message.

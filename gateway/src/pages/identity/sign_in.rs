@@ -2,7 +2,7 @@
 
 use super::shared::{
     PageResult, assertion, form_with_confirmation, form_with_error, form_with_values, password, providers,
-    to_credential_error, to_field_error,
+    to_credential_error, to_email_error, to_registration_error,
 };
 use crate::common::error::ServiceError;
 use crate::http::account_cookies;
@@ -47,8 +47,10 @@ pub(crate) async fn submit(
     let password = password(&form);
     let (entered, refusal) = match form.text("do") {
         "link" => match app.sessions.request_email_link(email, Purpose::SignIn).await {
-            Ok(()) => return visit.render_step("mailed", form_with_values(&[("email", email)])).await,
-            Err(error) => (Err(error), ("email", "own-email")),
+            Ok(()) => return render_link_sent(visit, email).await,
+            Err(error) => {
+                return render_page(visit, form_with_error(&form, &["email"], to_email_error(error.into())?)).await;
+            }
         },
         "passkey" => (app.accounts.log_in_by_passkey(&assertion(&form), arrival).await, ("page", "passkey")),
         _ if password.is_empty() => {
@@ -59,7 +61,7 @@ pub(crate) async fn submit(
     match entered {
         Ok(entered) => visit.complete_login(&entered, &next).await,
         // Show the form again, because its other two ways to sign in still work.
-        Err(ServiceError::Busy(_)) if form.text("do") != "link" => {
+        Err(ServiceError::Busy(_)) => {
             let mut response =
                 render_page(visit, form_with_error(&form, &["email"], ("page", "passwords-busy"))).await?;
             *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
@@ -80,6 +82,11 @@ async fn render_page(visit: Visit, forms: Forms) -> PageResult {
     visit.render_identity_page(topic, forms).await
 }
 
+async fn render_link_sent(mut visit: Visit, email: &str) -> PageResult {
+    visit.remember_next()?;
+    visit.render_step("mailed", form_with_values(&[("email", email)])).await
+}
+
 /// `GET /account/register`
 pub(crate) async fn show_register(visit: Visit) -> PageResult {
     visit.render_step("register", Forms::default()).await
@@ -95,15 +102,13 @@ pub(crate) async fn register(mut visit: Visit, headers: HeaderMap, form: Form) -
     match with_retry(|| app.sessions.register_account(email, &password, form.text("name"), &arrival)).await {
         Ok(entered) => {
             visit.set_session_cookies(&entered).await?;
-            if let Some(sale) =
-                next.strip_prefix("/showtimes/").and_then(|rest| rest.split(['/', '?']).next()?.parse().ok())
-            {
-                visit.add_cookie(account_cookies::intended_sale_cookie(&app, Some(sale))?);
-            }
+            visit.remember_next()?;
             visit.render_step("mailed", form_with_values(&[("email", email), ("url", &next)])).await
         }
         Err(problem) => {
-            visit.render_step("register", form_with_error(&form, &["name", "email"], to_field_error(problem)?)).await
+            visit
+                .render_step("register", form_with_error(&form, &["name", "email"], to_registration_error(problem)?))
+                .await
         }
     }
 }
@@ -116,9 +121,9 @@ pub(crate) async fn show_forgot_password(visit: Visit) -> PageResult {
 /// `POST /account/reset`
 pub(crate) async fn request_password_reset(visit: Visit, form: Form) -> PageResult {
     match visit.app.sessions.request_email_link(form.text("email"), Purpose::Reset).await {
-        Ok(()) => visit.render_step("mailed", form_with_values(&[("email", form.text("email"))])).await,
+        Ok(()) => render_link_sent(visit, form.text("email")).await,
         Err(error) => {
-            visit.render_step("forgotten", form_with_error(&form, &["email"], to_field_error(error.into())?)).await
+            visit.render_step("forgotten", form_with_error(&form, &["email"], to_email_error(error.into())?)).await
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::account::membership_row;
 use super::shared::{
-    PageResult, SIGN_IN, VERIFY, form_with_error, form_with_values, password, to_field_error, with_next_param,
+    PageResult, SIGN_IN, VERIFY, form_with_error, form_with_values, password, to_registration_error, with_next_param,
 };
 use super::sign_in::sign_out;
 use super::two_factor::required_auth_step;
@@ -126,7 +126,11 @@ pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers:
         ("invited-other", _) => return sign_out(&mut visit, &headers).await.and_then(|()| visit.redirect_to(&here)),
         _ => return visit.redirect_to(&with_next_param(SIGN_IN, &here)),
     };
-    render_invitation(visit, &invited, form_with_error(&form, &["name"], to_field_error(refused.into())?)).await
+    let error = match Problem::from(refused) {
+        problem if problem.code() == Code::AlreadyExists && visit.signed_in().is_some() => ("page", "member"),
+        problem => to_registration_error(problem)?,
+    };
+    render_invitation(visit, &invited, form_with_error(&form, &["name"], error)).await
 }
 
 async fn render_invitation(visit: Visit, invited: &VerifiedInvitation, mut forms: Forms) -> PageResult {

@@ -2,7 +2,7 @@
 
 use super::shared::{
     PageResult, form_with_confirmation, form_with_error, form_with_values, parse_language, to_field_error,
-    unknown_action,
+    to_invitation_error, unknown_action,
 };
 use crate::common::error::out_of_bounds;
 use crate::common::{time_zones, validation};
@@ -92,7 +92,7 @@ pub(crate) async fn change_team(caller: Caller, mut visit: Visit, form: Form) ->
         }
         Err(problem) => {
             let kept: &[&str] = if form.has("email") { &["email", "role", "language"] } else { &[] };
-            render_team(caller, visit, form_with_error(&form, kept, to_field_error(problem)?)).await
+            render_team(caller, visit, form_with_error(&form, kept, to_invitation_error(problem)?)).await
         }
     }
 }

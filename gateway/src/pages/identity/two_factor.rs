@@ -12,7 +12,7 @@ use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, Attestation, SignedIn};
 use crate::tokens::Caller;
-use http::HeaderMap;
+use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::Account;
 use vestibule_web::views::{Forms, NewPasskey, Topic};
@@ -93,13 +93,32 @@ pub(super) fn required_auth_step(problem: Problem) -> Result<&'static str, Probl
     }
 }
 
-/// Returns the visitor and their account if they authenticated recently, or else the path of the step that they must
-/// complete first.
-async fn require_recent_auth(visit: &Visit) -> Result<Result<(Caller, Box<Account>), &'static str>, Problem> {
-    let Some(caller) = visit.signed_in() else { return Ok(Err(SIGN_IN)) };
+/// What a visitor must do before adding a second factor.
+enum Precondition {
+    /// Complete the step at this path.
+    Authenticate(&'static str),
+    VerifyEmail,
+}
+
+impl Precondition {
+    async fn respond(self, visit: Visit) -> PageResult {
+        match self {
+            Self::Authenticate(step) => visit.redirect_via(step),
+            Self::VerifyEmail => {
+                let topic = Topic::Step { step: "unverified" };
+                visit.render_identity_page_with(StatusCode::FORBIDDEN, topic, Forms::default(), None).await
+            }
+        }
+    }
+}
+
+/// Returns the visitor and their account if they may add a second factor.
+async fn check_enrolment(visit: &Visit) -> Result<Result<(Caller, Box<Account>), Precondition>, Problem> {
+    let Some(caller) = visit.signed_in() else { return Ok(Err(Precondition::Authenticate(SIGN_IN))) };
     match with_retry(|| visit.app.sessions.require_recent_auth(caller)).await {
+        Ok(SignedIn { account, .. }) if account.ends_at().is_some() => Ok(Err(Precondition::VerifyEmail)),
         Ok(SignedIn { account, .. }) => Ok(Ok((caller, account))),
-        Err(problem) => required_auth_step(problem).map(Err),
+        Err(problem) => Ok(Err(Precondition::Authenticate(required_auth_step(problem)?))),
     }
 }
 
@@ -152,9 +171,9 @@ pub(crate) async fn show_choice(visit: Visit) -> PageResult {
 
 /// `POST /account/factor`
 pub(crate) async fn choose_passkey(visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
-    let (caller, _) = match require_recent_auth(&visit).await? {
+    let (caller, _) = match check_enrolment(&visit).await? {
         Ok(fresh) => fresh,
-        Err(step) => return visit.redirect_via(step),
+        Err(precondition) => return precondition.respond(visit).await,
     };
     match add_passkey(&visit.app, caller, &headers, &form).await {
         Ok(codes) => render_recovery_codes(visit, codes).await,
@@ -165,29 +184,29 @@ pub(crate) async fn choose_passkey(visit: Visit, headers: HeaderMap, form: Form)
 }
 
 async fn render_choice(visit: Visit, mut forms: Forms) -> PageResult {
-    match require_recent_auth(&visit).await? {
+    match check_enrolment(&visit).await? {
         Ok((caller, account)) => {
             let passkey = new_passkey(&visit.app, caller, &account, &mut forms).await?;
             visit.render_identity_page(Topic::Factor { passkey }, forms).await
         }
-        Err(step) => visit.redirect_via(step),
+        Err(precondition) => precondition.respond(visit).await,
     }
 }
 
 /// `GET /account/authenticator`. The TOTP secret is stored only after the user submits a valid code for it.
 pub(crate) async fn show_totp_setup(visit: Visit) -> PageResult {
     let secret = visit.app.accounts.generate_totp_secret();
-    match require_recent_auth(&visit).await? {
+    match check_enrolment(&visit).await? {
         Ok((_, account)) => render_totp_setup(visit, &account, &secret, Forms::default()).await,
-        Err(step) => visit.redirect_via(step),
+        Err(precondition) => precondition.respond(visit).await,
     }
 }
 
 /// `POST /account/authenticator`
 pub(crate) async fn enable_totp(visit: Visit, form: Form) -> PageResult {
-    let (caller, account) = match require_recent_auth(&visit).await? {
+    let (caller, account) = match check_enrolment(&visit).await? {
         Ok(fresh) => fresh,
-        Err(step) => return visit.redirect_via(step),
+        Err(precondition) => return precondition.respond(visit).await,
     };
     let secret = form.text("secret");
     match with_retry(|| visit.app.accounts.set_authenticator(caller, secret, form.text("code"), &form.key)).await {

@@ -4,7 +4,7 @@ use super::html::html;
 use super::queue_banner::load_queue_statuses;
 use crate::http::language;
 use crate::http::problem::Problem;
-use crate::http::session::{JoinedQueues, Session};
+use crate::http::session::{JoinedQueues, Session, is_former_member};
 use crate::services::AppState;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
@@ -48,14 +48,14 @@ pub(crate) async fn render_error_page(
         };
     // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
     let mut has_banner = false;
-    let view: Box<dyn PageView> = if needs_sign_in {
+    let step = |step| IdentityPage { topic: Topic::Step { step }, forms: Forms::default(), onward: String::new() };
+    let may_be_member = needs_sign_in && uri.path().starts_with("/organiser");
+    let view: Box<dyn PageView> = if may_be_member && is_former_member(app, headers).await {
+        Box::new(step("former-member"))
+    } else if needs_sign_in {
         Box::new(SignIn { code: None, over: false, site_url: site.url("") })
     } else if problem.status() == StatusCode::FORBIDDEN && problem.member("scope").is_some() {
-        Box::new(IdentityPage {
-            topic: Topic::Step { step: "no-scope" },
-            forms: Forms::default(),
-            onward: String::new(),
-        })
+        Box::new(step("no-scope"))
     } else {
         let shown = problem_view(problem, request_id);
         has_banner =

@@ -11,10 +11,10 @@ use crate::services::sessions::login::language_code;
 use crate::tokens::{AuthSource, Caller};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     Account, AccountChange, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress, OrderView, Patch,
-    PreferenceValue, Purpose, ReceivedTransfer, Timestamp,
+    PreferenceValue, Purpose, ReceivedTransfer, Timestamp, UserId,
 };
 use vestibule_notifications::links::received_pass_path;
 use vestibule_web::Language;
@@ -61,29 +61,46 @@ impl AccountService {
         self.sessions.change_account(user, change).await.map(drop)
     }
 
+    /// Sends the confirmation link again: that of a pending change of address, or else that of the account's address.
     pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {
         let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
-        let email = account.email.as_deref().filter(|_| !account.is_confirmed);
-        let key = AddressKey::of_mail(
-            email.ok_or_else(|| out_of_bounds("email", "the account has no unconfirmed email address"))?,
-        );
-        self.sessions.find_address_owner(key).await?;
-        self.sessions.send_address_step(key, AddressStep::MailFor(user, Purpose::Confirm)).await.map(drop)
+        match (&account.new_email, &account.email) {
+            (Some(email), _) => self.send_confirmation_link(user, email, Purpose::Move).await,
+            (None, Some(email)) if !account.is_confirmed => {
+                self.send_confirmation_link(user, email, Purpose::Confirm).await
+            }
+            (None, _) => Err(out_of_bounds("email", "the account has no unconfirmed email address")),
+        }
     }
 
-    /// Confirms an email address. The link alone is not enough, because a stranger may have registered the address: the
-    /// caller also needs a session of the account or its password.
+    async fn send_confirmation_link(&self, user: UserId, email: &str, purpose: Purpose) -> Result<(), ServiceError> {
+        let key = AddressKey::of_mail(email);
+        self.sessions.find_address_owner(key).await?;
+        self.sessions.send_address_step(key, AddressStep::MailFor(user, purpose)).await.map(drop)
+    }
+
+    /// Confirms the address of a new account, or a change of address. The link alone is not enough, because a stranger
+    /// may have entered the address: the caller also needs a session of the account or its password.
     pub(crate) async fn confirm_email(
         &self,
         token: &str,
         caller: Option<Caller>,
         password: Option<&str>,
     ) -> Result<(), ServiceError> {
-        let (user, account) = self.sessions.verify_email_link(token, Purpose::Confirm).await?;
+        let (user, secret) = parse_link_token(token)?;
+        let account = self.sessions.read_account(user).await?.ok_or(ServiceError::SignInLinkExpired)?;
+        let has_link = |purpose| account.has_link(purpose, secret, self.ctx.clock.now());
+        let is_change = has_link(Purpose::Move);
+        if !is_change && !has_link(Purpose::Confirm) {
+            return Err(ServiceError::SignInLinkExpired);
+        }
         if caller.and_then(|caller| caller.session().ok()).is_none_or(|(own, _)| own != user) {
             self.verify_account_password(&account, password.ok_or(Denial::Credentials)?).await?;
         }
-        self.sessions.change_account(user, AccountChange::Confirm(parse_link_token(token)?.1)).await?;
+        if is_change {
+            return self.take_new_address(user, &account, token).await;
+        }
+        self.sessions.change_account(user, AccountChange::Confirm(secret)).await?;
         self.sessions.evict_cached_sessions(user, &account);
         Ok(())
     }
@@ -135,14 +152,16 @@ impl AccountService {
     /// Emails a confirmation link to the caller's new address. The response does not reveal whether the address is
     /// taken.
     pub(crate) async fn request_email_change(&self, caller: Caller, email: &str) -> Result<(), ServiceError> {
-        let SignedIn { user, .. } = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, account, .. } = self.sessions.require_recent_auth(caller).await?;
         validation::parse_email(email)?;
+        if account.ends_at().is_some() && !self.ctx.level.supports(Feature::AddressCorrection).await? {
+            return Err(CallError::Upgrading.into());
+        }
         let email = self.ctx.cluster.account_spelling(email).await?;
         let key = AddressKey::of_mail(&email);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
-        self.sessions.change_account(user, AccountChange::WantAddress(email)).await?;
-        self.sessions.find_address_owner(key).await?;
-        self.sessions.send_address_step(key, AddressStep::MailFor(user, Purpose::Move)).await.map(drop)
+        self.sessions.change_account(user, AccountChange::WantAddress(email.clone())).await?;
+        self.send_confirmation_link(user, &email, Purpose::Move).await
     }
 
     /// Changes the account's email to the address that received this link. Only the account that requested the change
@@ -152,12 +171,16 @@ impl AccountService {
         if self.sessions.get_own_account(caller).await?.user != user {
             return Err(Denial::OtherAddress.into());
         }
+        self.take_new_address(user, &account, token).await
+    }
+
+    async fn take_new_address(&self, user: UserId, account: &Account, token: &str) -> Result<(), ServiceError> {
         let email = account.new_email.clone().ok_or(ServiceError::SignInLinkExpired)?;
         let claimed_at = self.sessions.claim_address(AddressKey::of_mail(&email), user).await?;
         self.sessions
             .change_account(user, AccountChange::TakeAddress(email, claimed_at, Some(parse_link_token(token)?.1)))
             .await?;
-        self.sessions.evict_cached_sessions(user, &account);
+        self.sessions.evict_cached_sessions(user, account);
         if let Some(old) = account.confirmed() {
             self.sessions.release_address(AddressKey::of_mail(old), user).await;
         }

@@ -1,5 +1,7 @@
 //! The account, team and entry gate pages, without JavaScript.
 
+mod email_verification;
+
 use crate::support::browser::{Browser, ORIGIN, Page, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
 use crate::support::shop::{MINUTE, ORGANISATION, SECOND, text};
@@ -132,7 +134,7 @@ async fn emailed_links_sign_in_reset_password_and_change_address() {
     send(&mut other, &wish, "Enter your password to continue").await;
     send(&mut other, &[("password", "a new and longer secret")], "now make your change").await;
     other.open("/account").await;
-    send(&mut other, &wish, "We’ve sent a link to").await;
+    send(&mut other, &wish, "Open the link in our email to").await;
     let newest = || fixture.mailbox.all().into_iter().find(|(_, mail)| mail.to == "new@example.org");
     fixture.until("the link arrives", async || newest().is_some()).await;
     other.open(link_in(&newest().unwrap().1.text)).await;
@@ -204,6 +206,7 @@ async fn operator_creates_organisation_and_invites_existing_user() {
     send(&mut operator, &[("do", "make"), ("name", "Opera")], "Changes saved.").await;
     let id = operator.path.split(['=', '&']).nth(1).unwrap().to_owned();
     send(&mut operator, &[("do", "rename"), ("id", &id), ("name", ORGANISATION)], "already taken").await;
+    send(&mut operator, &[("do", "rename"), ("id", &id), ("name", "")], "Enter a name").await;
     send(&mut operator, &[("do", "invite"), ("id", &id), ("email", "ann@example.org")], "on its way").await;
 
     assert_page_contains(&mut other, &emailed_link(&fixture).await, "hasn’t verified that email").await;
