@@ -116,6 +116,48 @@ fn seat_map_tells_scripts_the_decimals_of_its_currency() {
 }
 
 #[test]
+fn price_chips_name_their_bands_where_prices_or_colours_could_be_confused() {
+    let mut sample =
+        samples::all(Language::English).into_iter().find(|sample| sample.name == "seats").expect("a sample");
+    let mut chips = |amounts: &[i64]| {
+        let seats = sample.view::<Seats>();
+        let mut band = seats.prices[0].clone();
+        seats.prices.clear();
+        for (number, &amount) in amounts.iter().enumerate() {
+            band.name = format!("Band {number}");
+            band.price.as_mut().expect("the sample has prices").amount = amount;
+            seats.prices.push(band.clone());
+        }
+        page(&sample).lines().filter(|line| line.contains(r#"<label class="chip">"#)).collect::<String>()
+    };
+    assert!(chips(&[9_000, 7_500, 6_000, 5_000]).contains(r#"<bdi class="sr-only">Band 1</bdi>"#));
+    assert!(chips(&[9_000, 7_500, 7_500, 5_000]).contains("<bdi>Band 1</bdi>"));
+    let twelve = chips(&Vec::from_iter(1..=12));
+    for number in 0..12 {
+        assert!(twelve.contains(&format!("<bdi>Band {number}</bdi>")));
+        assert!(twelve.contains(&format!(r#""swatch c{}""#, number + 1)));
+    }
+}
+
+#[test]
+fn each_scheme_has_twelve_distinct_band_colours() {
+    let sheet = String::from_utf8(crate::asset("style.css").expect("a sheet").bytes.into_owned()).expect("text");
+    for scheme in 1..=2 {
+        let colour = |band| {
+            let hex = &sheet.split(&format!("--c{band}:#")).nth(scheme).expect("the band has a colour")[..6];
+            u32::from_str_radix(hex, 16).expect("a colour").to_be_bytes()
+        };
+        let colours: Vec<[u8; 4]> = (1..=12).map(colour).collect();
+        for (band, one) in colours.iter().enumerate() {
+            for other in &colours[..band] {
+                let distance: u32 = one.iter().zip(other).map(|(a, b)| u32::from(a.abs_diff(*b))).sum();
+                assert!(distance >= 60, "{one:?} and {other:?}");
+            }
+        }
+    }
+}
+
+#[test]
 fn seat_map_links_to_standing_tickets() {
     let pages = samples::all(Language::English).into_iter().filter(|sample| {
         sample.get().is_some_and(|seats: &Seats| seats.open.is_some() && !seats.areas.is_empty() && seats.max_seats > 0)

@@ -1,9 +1,7 @@
 // The price band colours in the legends of the back office's seat maps.
 
 import { one } from "./dom.js";
-
-/** The number of colours in the style sheet, `--c1` and up. */
-const COLOURS = 6;
+import { COLOURS } from "./seat-painter.js";
 
 /** Replaces the legend's `data-bands` entry with one for each price band. @param {string[]} bands */
 export function showBands(bands) {

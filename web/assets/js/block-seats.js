@@ -48,8 +48,7 @@ function show(venue) {
   showBands(venue.categories);
   new SeatFeed(showtime, venue.mark, (message) => {
     if ((message.seatMapVersion ?? venue.version) !== venue.version) return location.reload();
-    const changed = venue.applyUpdate(message);
-    if (!changed || changed.length) map.refresh(changed);
+    map.refresh(venue.applyUpdate(message));
   }, () => {});
 }
 

@@ -22,8 +22,7 @@ async function begin() {
   new SeatFeed(showtime, mark, (message) => {
     // The seat numbers belong to another version of the plan.
     if ((message.seatMapVersion ?? version) !== version) return location.reload();
-    const changed = venue.applyUpdate(message);
-    if (!changed || changed.length) map.refresh(changed);
+    map.refresh(venue.applyUpdate(message));
   }, () => {});
 }
 

@@ -37,18 +37,23 @@ export class MapLabels {
     return Math.min(SIZE_MAX, Math.max(SIZE_MIN, 0.85 * this.map.seatSize));
   }
 
-  /** The stage and the sections. */
-  draw() {
+  /** Forgets the labels of the last frame. */
+  clearFrame() {
     this.written = [];
     this.controls = all(".zoom, .floors", this.map.element).map((it) => new DOMRect(it.offsetLeft, it.offsetTop, it.offsetWidth, it.offsetHeight));
+  }
+
+  /** The stage and the sections. */
+  draw() {
     if (this.stage) this.drawStage();
     for (const [section] of this.map.venue.sectionsByName.values()) this.drawSection(section);
   }
 
-  /** Draws the stage centred above the auditorium, because plan coordinates start at the stage. */
+  /** Draws the stage where the plan has it, or else centred above the auditorium. */
   drawStage() {
     const { map, size } = this;
-    const { auditorium, grid, sections } = map.venue;
+    const { auditorium, grid, sections, stage } = map.venue;
+    if (stage) return map.shapes.drawStage(stage, this.stage);
     const isSmall = sections.length < SECTIONS_FEW;
     const { left, right } = isSmall && Math.abs(sections[0].top - auditorium.top) <= grid.pitch ? sections[0] : auditorium;
     const [x, front] = map.toScreen((left + right) / 2, auditorium.top);
@@ -67,7 +72,7 @@ export class MapLabels {
     const { sections } = map.venue;
     const isSmall = sections.length < SECTIONS_FEW;
     // In a small venue the label of the stage is above the first section.
-    if (this.stage && isSmall && section === sections.find((other) => other.top >= map.venue.auditorium.top)) return;
+    if (this.stage && !map.venue.stage && isSmall && section === sections.find((other) => other.top >= map.venue.auditorium.top)) return;
     const [left, front] = map.toScreen(section.left, section.front);
     // At a small scale, a name is taller than the space between two rows, so it is placed clear of the first row.
     const above = front - Math.max((isSmall ? 1.45 : 1.7) * map.seatSize, 0.5 * map.seatSize + 0.5 * size);

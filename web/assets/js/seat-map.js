@@ -1,4 +1,4 @@
-// The canvas seat map. It draws seats and reports pointer events, and has no selection logic.
+// The canvas seat map. It draws seats, standing areas and the stage, and reports pointer events, and has no selection logic.
 //
 //   const map = new SeatMap(element, venue, { stage: "Stage" });
 //   map.mine = new Set([seat]);                    seats are numbers, see venue.js
@@ -11,7 +11,8 @@
 // each frame. Colours come from the style sheet, so light and dark mode need no code.
 
 import { MapLabels } from "./map-labels.js";
-import { SeatPainter, css } from "./seat-painter.js";
+import { MapShapes } from "./map-shapes.js";
+import { COLOURS, SeatPainter, css } from "./seat-painter.js";
 import { TileLayer } from "./tile-layer.js";
 
 /** @typedef {import("./venue.js").Venue} Venue */
@@ -39,6 +40,7 @@ export class SeatMap {
     this.canvas = /** @type {HTMLCanvasElement} */ (element.querySelector("canvas"));
     this.ctx = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d")); // an opaque canvas is black until it is painted
     this.names = new MapLabels(this, stage, captions, clear);
+    this.shapes = new MapShapes(this);
     this.painter = new SeatPainter(venue);
     /** @type {import("./section-overview.js").SectionOverview | null} */
     this.sections = null;
@@ -103,11 +105,11 @@ export class SeatMap {
     // The centre of widely spread seats may show none of them.
     if (!near.some((seat) => this.isInView(seat))) [this.view.x, this.view.y] = [venue.x[seats[0]], venue.y[seats[0]]];
     // Do not centre seats at the edge of the plan: half the view would be empty.
-    const { grid } = venue;
+    const { grid, bounds } = venue;
     const [halfWidth, halfHeight] = [this.size.width, this.size.height - this.head].map((side) => Math.max(0, side / 2 / this.view.scale - 4 * grid.pitch));
     const inside = (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ to) => (from < to ? Math.min(to, Math.max(from, at)) : (from + to) / 2);
-    this.view.x = inside(this.view.x, grid.left + halfWidth, grid.right - halfWidth);
-    this.view.y = inside(this.view.y, grid.top + halfHeight, grid.bottom - halfHeight) - this.head / 2 / this.view.scale;
+    this.view.x = inside(this.view.x, bounds.left + halfWidth, bounds.right - halfWidth);
+    this.view.y = inside(this.view.y, bounds.top + halfHeight, bounds.bottom - halfHeight) - this.head / 2 / this.view.scale;
     this.moved();
   }
 
@@ -120,11 +122,11 @@ export class SeatMap {
   /** The view that a section fills, or the whole plan; null if there is no such section. @param {string | null} name */
   fitted(name) {
     const { width, height } = this.size;
-    const { sections, grid: { pitch } } = this.venue;
-    const boxes = sections.filter((section) => (name === null || section.name === name) && section.left <= section.right);
+    const { sections, stage, bounds, grid: { pitch } } = this.venue;
+    const boxes = name === null ? [bounds] : sections.filter((section) => section.name === name && section.left <= section.right);
     if (!boxes.length) return null;
     // Space for the names of rows at the sides, and for the stage or the section's name above.
-    const above = name === null || name === sections[0].name ? 4 : 2.5;
+    const above = !stage && (name === null || name === sections[0].name) ? 4 : 2.5;
     const left = Math.min(...boxes.map((box) => box.left)) - 1.8 * pitch;
     const right = Math.max(...boxes.map((box) => box.right)) + 1.8 * pitch;
     const top = Math.min(...boxes.map((box) => box.top)) - above * pitch;
@@ -155,9 +157,9 @@ export class SeatMap {
 
   /** Keeps the plan in view. */
   moved() {
-    const { grid } = this.venue;
-    this.view.x = Math.min(grid.right, Math.max(grid.left, this.view.x));
-    this.view.y = Math.min(grid.bottom, Math.max(grid.top, this.view.y));
+    const { bounds } = this.venue;
+    this.view.x = Math.min(bounds.right, Math.max(bounds.left, this.view.x));
+    this.view.y = Math.min(bounds.bottom, Math.max(bounds.top, this.view.y));
     this.shown = undefined;
     this.onMove();
     this.draw();
@@ -197,10 +199,15 @@ export class SeatMap {
     return [(x - this.view.x) * this.view.scale + width / 2, (y - this.view.y) * this.view.scale + height / 2];
   }
 
+  /** The point of the plan at a position on the screen. @param {number} x @param {number} y @returns {[number, number]} */
+  toPlan(x, y) {
+    const { width, height } = this.size;
+    return [(x - width / 2) / this.view.scale + this.view.x, (y - height / 2) / this.view.scale + this.view.y];
+  }
+
   /** The seat nearest to a point of the screen, within reach of a finger; -1 if there is none. @param {number} screenX @param {number} screenY */
   seatAt(screenX, screenY, reach = 14) {
-    const x = (screenX - this.size.width / 2) / this.view.scale + this.view.x;
-    const y = (screenY - this.size.height / 2) / this.view.scale + this.view.y;
+    const [x, y] = this.toPlan(screenX, screenY);
     const { grid } = this.venue;
     return grid.nearest(x, y, Math.max(grid.pitch * 0.55, Math.min(grid.pitch * 2, reach / this.view.scale)));
   }
@@ -340,6 +347,8 @@ export class SeatMap {
     ctx.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
     ctx.textAlign = "center";
     ctx.textBaseline = "middle";
+    this.names.clearFrame();
+    this.shapes.draw();
     (sections ?? this.names).draw();
     if (this.seatSize >= ROWS_FROM) this.names.drawRows();
     for (const seat of this.framed) this.drawFrame(seat);
@@ -426,7 +435,7 @@ export class SeatMap {
     const names = { paper: "paper", ink: "ink", soft: "muted", edge: "border", lit: "accent", wash: "surface" };
     const { paper, wash, ...palette } = /** @type {Record<keyof typeof names, Colour>} */ (
       Object.fromEntries(Object.entries(names).map(([key, name]) => [key, read(name)])));
-    const categories = [1, 2, 3, 4, 5, 6].map((index) => read(`c${index}`));
+    const categories = Array.from({ length: COLOURS }, (_, index) => read(`c${index + 1}`));
     this.canvas.style.color = "";
     const isWashed = getComputedStyle(this.element).backgroundColor === css(wash);
     const face = style.getPropertyValue("--display").trim() || "sans-serif";

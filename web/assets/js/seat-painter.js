@@ -11,6 +11,9 @@ import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./
 const DISC = 0, SQUARE = 1, ROUNDED_SQUARE = 2, RING = 3, DOT = 4, CROSS = 5, DIAMOND = 6, CUT = 8;
 const DIAMOND_REACH = 1.22; // of its corners, in radii
 
+/** The number of price band colours in the style sheet, `--c1` and up. */
+export const COLOURS = 12;
+
 const FAINT = 0.16; // the opacity of seats whose category is not highlighted
 const PHASES = 4; // small shapes are positioned in quarters of a pixel, otherwise rows look uneven
 const LABEL_FROM = 8.5; // radius in CSS pixels from which seats show their numbers

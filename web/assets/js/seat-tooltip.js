@@ -1,5 +1,5 @@
-// The seat map's tooltip: a seat's name, state and price. With a mouse it appears on hover. On touch screens it asks
-// for confirmation, because the finger covers the seat.
+// The seat map's tooltip: the name, state and price of a seat or a standing area. With a mouse it appears on hover. On
+// touch screens it asks for confirmation, because the finger covers the seat.
 
 import { one } from "./dom.js";
 import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./venue.js";
@@ -24,11 +24,16 @@ export class SeatTooltip {
     this.priceOf = priceOf;
     this.choose = choose;
     this.element = /** @type {HTMLElement} */ (one(".tip", map.element));
+    /** @type {(area: string, button: HTMLButtonElement) => void} adds a standing place to the basket */
+    this.addPlace = () => {};
+    /** The standing area that is shown. @type {{area: import("./venue.js").Area, x: number, y: number, stays: boolean} | null} */
+    this.area = null;
     map.onPoint = (...point) => this.point(...point);
     map.onMove = () => this.hide();
   }
 
   hide() {
+    this.area = null;
     this.element.hidden = true;
     this.element.classList.remove("ask");
   }
@@ -36,13 +41,20 @@ export class SeatTooltip {
   /** @param {number} seat @param {number} x @param {number} y @param {boolean} pressed @param {boolean} touch */
   point(seat, x, y, pressed, touch) {
     const { map } = this;
+    if (this.element.classList.contains("ask") && !pressed) return;
+    const area = map.shapes.areaAt(x, y);
+    if (area) {
+      map.canvas.style.cursor = "pointer";
+      this.area = { area, x, y, stays: pressed };
+      return this.showArea();
+    }
     if (map.sections?.isShown) {
+      this.hide();
       map.canvas.style.cursor = seat < 0 ? "grab" : "zoom-in";
       return pressed && seat >= 0 ? map.show(map.venue.name(seat).section) : undefined;
     }
     const canTake = seat >= 0 && (map.mine.has(seat) || map.venue.state[seat] === FREE);
     map.canvas.style.cursor = canTake ? "pointer" : "grab";
-    if (this.element.classList.contains("ask") && !pressed) return;
     if (seat < 0) this.hide();
     else if (touch && map.seatSize < FINGER) map.zoom((FINGER * 1.5) / map.seatSize, x, y);
     else if (!pressed) this.show(seat, false, false);
@@ -64,21 +76,44 @@ export class SeatTooltip {
    * @param {HTMLElement | null} [question]
    */
   show(seat, canTake, stays, question) {
-    const { element, map, map: { venue } } = this;
-    one(".need", element)?.toggleAttribute("hidden", !question);
-    if (question) element.append(question);
-    /** @type {HTMLElement} */ (one("strong", element)).textContent = seatName(venue.name(seat));
-    /** @type {HTMLElement} */ (one("span", element)).textContent = this.describe(seat);
-    const button = /** @type {HTMLElement} */ (one("button", element));
+    const { map, map: { venue } } = this;
+    this.area = null;
+    const button = this.fill(seatName(venue.name(seat)), this.describe(seat), question);
     button.hidden = !canTake;
     button.textContent = text(map.mine.has(seat) ? "give-back" : "take");
     button.onclick = () => {
       this.hide();
       this.choose(seat);
     };
+    this.place(...map.toScreen(venue.x[seat], venue.y[seat]), stays);
+  }
+
+  /** Shows a standing area. Its button adds one place and stays, so that a party can press it again. */
+  showArea() {
+    if (!this.area) return;
+    const { area, x, y, stays } = this.area;
+    const button = this.fill(area.name, this.map.shapes.details(area).join(" · "));
+    button.hidden = !stays || !area.free;
+    button.textContent = text(this.map.shapes.mine.has(area.name) ? "take-another" : "take");
+    button.onclick = () => this.addPlace(area.name, button);
+    this.place(x, y, stays);
+  }
+
+  /** Sets the texts, and returns the button. @param {string} name @param {string} about @param {HTMLElement | null} [question] */
+  fill(name, about, question) {
+    const { element } = this;
+    one(".need", element)?.toggleAttribute("hidden", !question);
+    if (question) element.append(question);
+    /** @type {HTMLElement} */ (one("strong", element)).textContent = name;
+    /** @type {HTMLElement} */ (one("span", element)).textContent = about;
+    return /** @type {HTMLButtonElement} */ (one("button", element));
+  }
+
+  /** @param {number} x @param {number} y @param {boolean} stays */
+  place(x, y, stays) {
+    const { element, map } = this;
     element.classList.toggle("ask", stays);
     element.hidden = false;
-    const [x, y] = map.toScreen(venue.x[seat], venue.y[seat]);
     const left = Math.min(map.size.width - element.offsetWidth - 8, Math.max(8, x - element.offsetWidth / 2));
     const above = y - element.offsetHeight - 22;
     const below = Math.max(0, Math.min(y + 22, map.size.height - element.offsetHeight));

@@ -18,7 +18,7 @@ import { SeatMap } from "./seat-map.js";
 import { SeatPrices } from "./seat-prices.js";
 import { AccessibilityPrompt } from "./accessibility-prompt.js";
 import { SeatTooltip } from "./seat-tooltip.js";
-import { counted, list as joined, money, seatName, text } from "./texts.js";
+import { counted, list as joined, money, number, seatName, text } from "./texts.js";
 
 /** @typedef {import("./venue.js").Venue} Venue */
 
@@ -113,6 +113,8 @@ function show() {
   one("#one-more")?.toggleAttribute("hidden", basket.held.size === 0 || basket.count >= Number(limit));
   if (!map) return;
   map.mine = new Set([...basket.chosen].map(seatOf).filter((seat) => seat >= 0));
+  map.shapes.mine = new Set(basket.areas.map(({ area }) => area));
+  tip?.showArea();
   map.framed = form.offered.length ? form.offered.map(seatOf) : need.isOn && !basket.count ? freeSpaces() : [];
   map.draw();
 }
@@ -269,7 +271,8 @@ form.onPage = (page) => {
   list.adopt(venue);
   show();
   map?.refresh(null);
-  reveal();
+  // The map stays on a standing area while the buyer adds places there.
+  if (!tip?.area?.stays) reveal();
 };
 
 /** The seats that the visitor's code opens. @param {Document} page */
@@ -330,11 +333,45 @@ function makeMap(venue) {
   const map = new SeatMap(mapElement, venue, { stage: text("stage"), clear: true });
   if (overviewModule) map.sections = new overviewModule.SectionOverview(map, []);
   priceMap(map);
-  const price = (/** @type {number} */ seat) => words([priceOf(seat) ?? []].flat()).join();
+  map.shapes.details = (area) => describeArea(area, venue.categories[area.category]);
+  // Colours alone do not tell many price bands apart.
+  const band = (/** @type {number} */ seat) => (one(".chips.named") ? [venue.categories[venue.category[seat]]] : []);
+  const price = (/** @type {number} */ seat) => [...words([priceOf(seat) ?? []].flat()), ...band(seat)].join(", ");
   tip = new SeatTooltip(map, price, (seat) => choose(venue.id(seat)), (seat) => questionFor(venue.id(seat)));
+  tip.addPlace = addPlace;
   if (map.sections) map.onMove = () => (tip?.hide(), pressFloor(map.shown === null ? "" : null));
   map.show(one("[data-floor][aria-pressed=true]", mapElement)?.dataset.floor || null);
   return map;
+}
+
+/** A standing area's price, its free places, and the buyer's own. @param {import("./venue.js").Area} area @param {string} band */
+function describeArea({ name, free }, band) {
+  const mine = basket.areas.reduce((sum, { area, quantity }) => sum + (area === name ? quantity : 0), 0);
+  const price = free ? words([prices.get(band) ?? []].flat()) : [];
+  return [...price, freePlaces(free), ...(mine ? [text("in-basket", { count: mine })] : [])];
+}
+
+/** @param {number} count */
+function freePlaces(count) {
+  return count ? text("places-free", { count: number(count) }) : text("places-none");
+}
+
+/** Adds one standing place, whatever quantity the area's card shows. @param {string} area @param {HTMLButtonElement} button */
+function addPlace(area, button) {
+  const own = all("form[data-area]").find((form) => form.dataset.area === area);
+  if (basket.count >= Number(limit || Infinity)) return showError(text("limit"));
+  if (!(own instanceof HTMLFormElement)) return showError(text("failed"));
+  button.name = "quantity";
+  button.value = "1";
+  form.send(own, button);
+}
+
+/** Keeps the cards of standing areas in step with the map. @param {Record<string, {available: number}>} areas */
+function showFreePlaces(areas) {
+  for (const card of all("[data-area-name]")) {
+    const free = areas[card.dataset.areaName ?? ""]?.available;
+    if (free !== undefined) one("[data-places-free]", card)?.replaceChildren(freePlaces(free));
+  }
 }
 
 mapElement.addEventListener("click", (event) => {
@@ -388,8 +425,10 @@ async function begin() {
     }
     priceList.follow(message.termsVersion);
     const changed = venue.applyUpdate(message);
-    if (changed && !changed.length) return;
     map?.refresh(changed);
+    tip?.showArea();
+    showFreePlaces(message.areas ?? {});
+    if (changed && !changed.length) return;
     list.refresh(changed);
     if (venue.state.includes(FREE)) one("#all-taken")?.remove();
   }, (connected) => connected ? clearError(text("old")) : showError(text("old")));

@@ -3,7 +3,7 @@
 import { css } from "./seat-painter.js";
 import { FREE } from "./venue.js";
 
-/** @typedef {[number, number]} Point */
+/** @typedef {import("./polygon.js").Point} Point */
 
 const SEAT_MAX = 11; // CSS pixels between seats from which seats are always shown
 const FONT_SIZES = [14, 12, 10, 9];
@@ -46,7 +46,6 @@ export class SectionOverview {
       ctx.fill(shape.path);
       ctx.stroke(shape.path);
     });
-    map.names.written = [];
     map.names.drawStage();
     this.shapes.forEach((shape, index) => this.label(shape, this.prices[bands[index]]?.labels ?? []));
   }

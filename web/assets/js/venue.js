@@ -4,6 +4,7 @@
 import { get } from "./api.js";
 import { Grid } from "./grid.js";
 import { SEATS_COMPACT, cursorOf } from "./live.js";
+import { boxAround, union } from "./polygon.js";
 
 /** The state of a seat, as the compact form numbers it. */
 export const FREE = 0, HELD = 1, SOLD = 2, BLOCKED = 3;
@@ -22,6 +23,10 @@ const MAP_COMPACT = "application/vnd.vestibule.seatmap.compact+json, application
  * @typedef {{name: string, firstRow: number, endRow: number, left: number, right: number, top: number, bottom: number, front: number}} Section
  */
 
+/** @typedef {import("./polygon.js").Point} Point */
+/** Something that the plan draws. @typedef {import("./tile-layer.js").Box & {outline: Point[]}} Shape */
+/** A standing area that the plan draws. @typedef {Shape & {name: string, category: number, free: number}} Area */
+
 /**
  * The plan of a venue.
  * @typedef {object} Plan
@@ -34,7 +39,9 @@ const MAP_COMPACT = "application/vnd.vestibule.seatmap.compact+json, application
  * @property {ArrayLike<number>} flags
  * @property {ArrayLike<number>} number the number on a seat
  * @property {Map<number, string>} numbers labels that are not plain numbers, by seat
- * @property {string} [behindStage] the name of the section that is drawn behind the stage
+ * @property {Point[]} [stage] its outline
+ * @property {{name: string, category: number, outline: Point[]}[]} [areas] those that have an outline
+ * @property {string} [behindStage] the name of the section that is drawn behind the stage, unless that has an outline
  */
 
 export class Venue {
@@ -60,9 +67,15 @@ export class Venue {
     let row = 0;
     /** @type {Section[]} */
     this.sections = plan.sections.map(({ name, rows }) => this.measure(name, row, (row += rows.length)));
-    /** The box around the seats in front of the stage. @type {{left: number, right: number, top: number}} */
-    this.auditorium = this.grid;
-    this.moveBehindStage(this.sections.find((section) => section.name === plan.behindStage));
+    /** @type {Shape | null} */
+    this.stage = plan.stage ? { outline: plan.stage, ...boxAround(plan.stage) } : null;
+    /** @type {Area[]} */
+    this.areas = (plan.areas ?? []).map((area) => ({ ...area, ...boxAround(area.outline), free: 0 }));
+    /** The box around the places in front of the stage. @type {{left: number, right: number, top: number}} */
+    this.auditorium = union([this.grid, ...this.areas]);
+    if (!this.stage) this.moveBehindStage(this.sections.find((section) => section.name === plan.behindStage));
+    /** The box around everything that is drawn. */
+    this.bounds = union([this.grid, ...this.areas, this.stage ?? this.grid]);
     /** @type {Section[]} */
     this.sectionOfRow = this.sections.flatMap((section) => Array(section.endRow - section.firstRow).fill(section));
     /** Seats that a correction added form further sections of the same name. @type {Map<string, Section[]>} */
@@ -98,8 +111,7 @@ export class Venue {
   moveBehindStage(section) {
     const others = this.sections.filter((other) => other.name !== section?.name && other.left <= other.right);
     if (!section || !others.length) return;
-    const [left, top] = [Math.min(...others.map((box) => box.left)), Math.min(...others.map((box) => box.top))];
-    const right = Math.max(...others.map((box) => box.right));
+    const { left, right, top } = union([...others, ...this.areas]);
     const gap = Math.max(STAGE_SEATS * this.grid.pitch, STAGE_SHARE * (this.grid.bottom - this.grid.top));
     const parts = this.sections.filter((part) => part.name === section.name);
     for (const part of parts) {
@@ -191,6 +203,7 @@ export class Venue {
    */
   applyUpdate(message) {
     this.mark = cursorOf(message);
+    for (const area of this.areas) area.free = message.areas?.[area.name]?.available ?? area.free;
     if (typeof message.states === "string") {
       const bytes = Uint8Array.from(atob(message.states), (letter) => letter.charCodeAt(0));
       for (let seat = 0; seat < this.size; seat += 1) this.state[seat] = this.seen(seat, (bytes[seat >> 2] >> ((seat & 3) * 2)) & 3);
@@ -248,12 +261,22 @@ export function fromCompact(body) {
     version: body.version,
     categories: body.categories.map((/** @type {{name: string}} */ category) => category.name),
     sections: body.sections,
+    ...shapesOf(body),
     x, y,
     category: unpack(body.category, seats),
     flags: unpack(body.flags, seats),
     number: unpack(body.number, seats),
     numbers: new Map(Object.entries(body.numbers).map(([seat, label]) => [Number(seat), String(label)])),
   };
+}
+
+/** The outlines, which both formats write alike. @param {any} body @returns {Pick<Plan, "stage" | "areas">} */
+function shapesOf(body) {
+  const points = (/** @type {{x: number, y: number}[]} */ corners) => corners.map(({ x, y }) => /** @type {Point} */ ([x, y]));
+  const categories = body.categories.map((/** @type {{name: string}} */ category) => category.name);
+  const areas = (body.areas ?? []).flatMap((/** @type {any} */ { id, category, outline }) =>
+    (outline ? [{ name: id, category: categories.indexOf(category), outline: points(outline) }] : []));
+  return { stage: body.stage && points(body.stage), areas };
 }
 
 /**
@@ -284,6 +307,7 @@ export function fromFull(body) {
   return {
     version: body.version,
     categories,
+    ...shapesOf(body),
     sections: body.sections.map((/** @type {any} */ section) => ({
       name: section.name,
       rows: section.rows.map((/** @type {any} */ row) => row.name),

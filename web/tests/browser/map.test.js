@@ -1,4 +1,5 @@
 import { SeatMap } from "../../assets/js/seat-map.js";
+import { SeatTooltip } from "../../assets/js/seat-tooltip.js";
 import { equal, test, until } from "./harness.js";
 import { oneRow, stadium } from "./venues.js";
 
@@ -136,4 +137,53 @@ await test("names of sections neither overlap nor leave the map", () => {
   map.resize();
   const names = map.names.written.slice(1);
   equal(names.length > 0 && names.every(({ left, right }, at) => left >= (names[at - 1]?.right ?? 0) && right <= 320), true, JSON.stringify(names));
+});
+
+/** @param {number} left @param {number} top @param {number} side @returns {[number, number][]} */
+const square = (left, top, side) => [[left, top], [left + side, top], [left + side, top + side], [left, top + side]];
+
+/** Seats, with a pitch and then the stage on their left. A golden circle lies in the middle of the pitch. */
+function groundMap() {
+  const areas = [{ name: "Pitch", category: 0, outline: square(-9_000, 0, 8_000) }, { name: "Circle", category: 1, outline: square(-6_500, 2_500, 3_000) }];
+  const map = phoneMap(stadium(4_000, { stage: square(-13_000, 2_500, 3_000), areas, behindStage: "Block-101" }));
+  map.venue.applyUpdate({ areas: { Pitch: { available: 17_000 }, Circle: { available: 0 } } });
+  map.shapes.details = (area) => [String(area.free)];
+  map.resize();
+  return map;
+}
+
+await test("the stage and the standing areas are labelled where the plan draws them", () => {
+  const map = groundMap();
+  const under = (/** @type {string} */ label) => {
+    const box = map.names.written.find(({ text }) => text === label);
+    return box && map.shapes.areaAt((box.left + box.right) / 2, (box.top + box.bottom) / 2)?.name;
+  };
+  equal(["Pitch", "17000", "Circle", "0"].map(under), ["Pitch", "Pitch", "Circle", "Circle"]);
+  const stage = map.names.written.find(({ text }) => text === "Stage");
+  equal(!!stage && stage.left >= 0 && stage.right < map.toScreen(-9_000, 0)[0], true, JSON.stringify(stage));
+  equal(map.venue.y[0], 0, "no section is moved behind a drawn stage");
+});
+
+await test("tapping a standing area offers a place while one is free", () => {
+  const map = groundMap();
+  map.element.insertAdjacentHTML("beforeend", '<div class="tip" hidden><strong></strong><span></span><button></button></div>');
+  const tip = new SeatTooltip(map, () => "", () => {}, () => null);
+  const button = /** @type {HTMLButtonElement} */ (tip.element.querySelector("button"));
+  let added = "";
+  tip.addPlace = (area) => (added = area);
+  map.onPoint(-1, ...map.toScreen(-8_000, 1_000), true, true);
+  button.click();
+  equal([tip.element.hidden, button.hidden, added], [false, false, "Pitch"]);
+  map.venue.applyUpdate({ areas: { Pitch: { available: 0 } } });
+  tip.showArea();
+  equal(button.hidden, true, "it has sold out");
+  map.onPoint(-1, ...map.toScreen(-12_000, 4_000), true, true);
+  equal(tip.element.hidden, true, "the stage is not for sale");
+});
+
+await test("the tooltip names a restricted view", () => {
+  const map = groundMap();
+  map.element.insertAdjacentHTML("beforeend", '<div class="tip"></div>');
+  const tip = new SeatTooltip(map, () => "£75", () => {}, () => null);
+  equal([tip.describe(38), tip.describe(39)], ["£75", "£75, restricted view"]);
 });

@@ -5,8 +5,9 @@ import { Venue } from "../../assets/js/venue.js";
 /**
  * Blocks of 25 rows with 40 seats, side by side.
  * @param {number} seats a multiple of 1,000
+ * @param {Partial<import("../../assets/js/venue.js").Plan>} [more] further parts of the plan
  */
-export function stadium(seats) {
+export function stadium(seats, more) {
   const blocks = seats / 1000;
   const side = Math.ceil(Math.sqrt(blocks));
   const [x, y, category, flags, number] = [0, 0, 0, 0, 0].map(() => new Int32Array(seats));
@@ -20,7 +21,7 @@ export function stadium(seats) {
   }
   const rows = Array.from({ length: 25 }, (_, row) => String(row + 1));
   const sections = Array.from({ length: blocks }, (_, block) => ({ name: `Block-${101 + block}`, rows, seats: rows.map(() => 40) }));
-  const venue = new Venue({ version: 1, categories: ["Best", "Good", "Fair", "High"], sections, x, y, category, flags, number, numbers: new Map() });
+  const venue = new Venue({ version: 1, categories: ["Best", "Good", "Fair", "High"], sections, x, y, category, flags, number, numbers: new Map(), ...more });
   venue.state.fill(0);
   return venue;
 }
