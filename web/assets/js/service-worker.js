@@ -12,6 +12,8 @@ const worker =
   );
 const CACHE_PREFIX = "page:"; // cache name prefix, as in tickets.js
 const NETWORK_TIMEOUT_MS = 3000; // milliseconds before falling back to the cache
+const HAS_CODES = "x-has-codes"; // the header of a cached page that shows entry codes, as in tickets.js
+const PATIENT_TIMEOUT_MS = 30_000; // the same for tickets without codes, which are of no use at the door
 
 addEventListener("install", () => worker.skipWaiting());
 addEventListener("activate", (event) => /** @type {LongEvent} */ (event).waitUntil(worker.clients.claim()));
@@ -51,8 +53,10 @@ async function page(request, path) {
   if (!other) return fresh;
   // Only the home page times out to the ticket list: an uncached order may have a payment in progress.
   if (!copy && path !== "/") return fresh.catch(() => other);
+  const lacksCodes = /^\/(orders|t|passes)\//.test(path) && !other.headers.has(HAS_CODES);
+  const timeoutMs = lacksCodes ? PATIENT_TIMEOUT_MS : copy ? NETWORK_TIMEOUT_MS : 2 * NETWORK_TIMEOUT_MS;
   /** @type {Promise<Response>} */
-  const late = new Promise((resolve) => setTimeout(() => resolve(other), copy ? NETWORK_TIMEOUT_MS : 2 * NETWORK_TIMEOUT_MS));
+  const late = new Promise((resolve) => setTimeout(() => resolve(other), timeoutMs));
   return Promise.race([fresh.catch(() => other), late]);
 }
 

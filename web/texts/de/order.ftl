@@ -3,6 +3,10 @@
 order = Bestellung
 order-paid-title = Ihre Tickets
 order-confirmed = Bestellung bestätigt
+order-pending-transfers-head = { $count ->
+    [one] Ihr Ticket wurde noch nicht angenommen
+   *[other] Ihre Tickets wurden noch nicht angenommen
+}
 order-no-codes-head = Keine Tickets mehr in dieser Bestellung
 order-paid-head = Wir sehen uns am { $day }!
 order-can = Bestelldetails
@@ -80,6 +84,8 @@ link-lost-what = Der alte Link funktioniert dann auf keinem Gerät mehr, und unb
 link-renew = Link zurücksetzen
 link-renewed = Das ist Ihr neuer Link. Der alte funktioniert nicht mehr.
 offline-kept = Offline verfügbar
+offline-use-pdf = Kein Empfang am Einlass? Laden Sie das PDF herunter oder öffnen Sie diese Seite in der Woche vor der Veranstaltung erneut.
+offline-withheld = Diese Kopie enthält noch keinen Einlasscode. Sobald er freigegeben ist und Sie online sind, erscheint er hier.
 offline-head = Sie sehen eine auf Ihrem Gerät gespeicherte Kopie.
 offline-text = Wir können gerade nicht prüfen, ob sich etwas geändert hat.
 link-keep-codes = QR-Codes behalten. Wer eine Kopie hat, kommt damit weiterhin hinein.

@@ -3,6 +3,10 @@
 order = Order
 order-paid-title = Your tickets
 order-confirmed = Order confirmed
+order-pending-transfers-head = { $count ->
+    [one] Your ticket is waiting to be accepted
+   *[other] Your tickets are waiting to be accepted
+}
 order-no-codes-head = You have no tickets left in this order
 order-paid-head = See you on { $day }!
 order-can = Order details
@@ -80,6 +84,8 @@ link-lost-what = The old link stops working on all devices, and unused tickets g
 link-renew = Reset link
 link-renewed = This is your new link. The old one no longer works.
 offline-kept = Available offline
+offline-use-pdf = No signal at the door? Download the PDF, or open this page again in the week before the event.
+offline-withheld = This copy has no entry code yet. Once your code is due, connect to the internet and it will appear here.
 offline-head = You’re viewing a copy saved on your device.
 offline-text = We can’t check for updates right now.
 link-keep-codes = Keep the QR codes valid. Anyone who has a copy can still get in with it.

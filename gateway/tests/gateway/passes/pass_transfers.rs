@@ -128,7 +128,8 @@ async fn giver_never_sees_the_new_code() {
         assert_eq!(ann.open(&format!("{link}/{file}")).await.status, 409);
     }
     let page = ann.open(&link).await;
-    assert!(page.contains("no tickets left") && !page.contains("data-print"), "{}", page.html);
+    assert!(page.contains("Your ticket is waiting to be accepted") && !page.contains("data-print"), "{}", page.html);
+    assert!(!page.contains("no tickets left"), "the second transfer can still be cancelled");
 }
 
 #[tokio::test(start_paused = true)]
