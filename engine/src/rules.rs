@@ -155,6 +155,10 @@ pub struct Rules {
     pub keeps_waitlists: bool,
     /// An order from a waitlist offer can be paid at least until the offer would have expired.
     pub keeps_offer_deadlines: bool,
+    /// A seat map may have the outlines of its stage and its areas.
+    pub plans_have_shapes: bool,
+    /// The best seats include a restricted view only if no others are as close together.
+    pub avoids_restricted_views: bool,
     /// A seat map may have removed and added seats.
     pub corrects_plans: bool,
     /// Scanner keys have a limit of their own, apart from other API keys.
@@ -214,6 +218,8 @@ pub struct Rules {
     pub pins_replacements: bool,
     /// A running promo code that gets an end in the past is remembered as ended, so that a copy of the sale does not revive it.
     pub keeps_ended_promo_codes: bool,
+    /// Orders store their sale changes. A sale counts no earlier than its last instalment, and an undone transfer on its own day.
+    pub dates_movements: bool,
     /// An unconfirmed account can ask for another address. Its first address then gets no more links.
     pub corrects_unconfirmed_addresses: bool,
     /// A request for a magic link to an unconfirmed address repeats the confirmation email.
@@ -286,6 +292,8 @@ impl Rules {
             folds_promo_codes: is_fifth,
             keeps_waitlists: is_fifth,
             keeps_offer_deadlines: is_fifth,
+            plans_have_shapes: is_seventh,
+            avoids_restricted_views: is_seventh,
             corrects_plans: is_fifth,
             counts_scanners_apart: is_fifth,
             reports_event_profiles: is_fifth,
@@ -314,6 +322,7 @@ impl Rules {
             keeps_past_phases: is_seventh,
             pins_replacements: is_seventh,
             keeps_ended_promo_codes: is_seventh,
+            dates_movements: is_seventh,
             corrects_unconfirmed_addresses: is_seventh,
             repeats_confirmations: is_seventh,
             separates_email_quotas: is_seventh,

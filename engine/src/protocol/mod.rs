@@ -19,6 +19,7 @@ pub(crate) mod holds;
 pub mod identity;
 pub(crate) mod jobs;
 pub(crate) mod keys;
+pub(crate) mod movements;
 pub(crate) mod notifications;
 pub(crate) mod options;
 pub(crate) mod order_records;

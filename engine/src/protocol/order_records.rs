@@ -94,6 +94,8 @@ order_parts! {
     Notes: Vec<OrderNote>,
     /// What a shop has attached.
     Shop: ShopData,
+    /// The money that came and went, and the changes of what the order has bought.
+    Movements: crate::OrderMovements,
 }
 
 macro_rules! select_tuples {

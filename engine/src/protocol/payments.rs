@@ -312,6 +312,8 @@ pub struct SetTransferDeadline {
 /// tickets and awaits its transfer again. Refused with [`MoreThanDue`](crate::Refusal::MoreThanDue) if the transfer has
 /// been paid back. Returns [`Outcome::Ordered`](crate::Outcome::Ordered), or
 /// [`Outcome::PaymentKnown`](crate::Outcome::PaymentKnown) if the entry is already reversed.
+///
+/// From level 7, the counter-entry of a bank transfer counts on the day of that transfer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReverseEntry {
     /// The order.
@@ -477,4 +479,12 @@ pub struct LedgerLine {
     pub charge: String,
     /// The memo of the transaction.
     pub memo: String,
+}
+
+impl LedgerLine {
+    /// Whether the line belongs to a dispute, or to a refund that was made at the provider.
+    pub fn is_withdrawal(&self) -> bool {
+        matches!(self.kind, TransactionKind::Dispute | TransactionKind::OutsideRefund)
+            && self.payment_method != crate::BY_WRITE_OFF
+    }
 }

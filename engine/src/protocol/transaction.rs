@@ -17,6 +17,9 @@ pub const BY_TRANSFER: &str = "transfer";
 /// The payment method name of a write-off's two ledger lines: one settles the shortfall, and the other is the loss. No
 /// provider account can have this name.
 pub const BY_WRITE_OFF: &str = "write off";
+/// The payment method name of a refund that moves no money, because a dispute or a refund in the provider's dashboard has
+/// already returned it.
+pub const BY_OFFSET: &str = "offset";
 /// The maximum length of a payment method or account name, in bytes.
 pub const PAYMENT_METHOD_LEN_MAX: usize = 40;
 /// The maximum length of a reference, in bytes.
@@ -49,8 +52,8 @@ pub struct Transaction {
     pub begun_at: Timestamp,
     /// When the money moved.
     pub moved_at: Option<Timestamp>,
-    /// When the money returned to the organisation, because a refund bounced or a dispute was won, or when the
-    /// entry was reversed.
+    /// When the money returned to the organisation, because a refund bounced or a dispute was won, or the booking
+    /// time of the entry's reversal.
     pub returned_at: Option<Timestamp>,
     /// The provider's id for the transaction. For a bank transfer, the checksum of its line in the bank statement.
     pub reference: String,

@@ -89,8 +89,8 @@ attributes! {
         undocumented: i64,
         buyer_address: Option<Box<PostalAddress>>,
         former_invoices: Vec<FormerInvoice>,
-        /// When the bank booked the transfer that a document is for, by the document's index.
-        paid_at: BTreeMap<u32, Timestamp>,
+        /// The booking time of each document that counts earlier than its issue, by the document's index.
+        booked_at: BTreeMap<u32, Timestamp>,
         retained: BTreeMap<PaymentId, i64>,
         /// Its share of the showtime's used quotas.
         quota_used: BTreeMap<crate::TicketTypeId, u32>,

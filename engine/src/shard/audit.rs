@@ -44,6 +44,7 @@ impl Shard {
         self.audit_pricing()?;
         self.audit_shared_codes()?;
         self.audit_receipts()?;
+        self.audit_sale_changes()?;
         self.audit_counter()?;
         self.audit_relays()?;
         self.audit_notifications()?;

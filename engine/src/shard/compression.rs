@@ -38,6 +38,7 @@ impl Shard {
             || self.refunded.compress_below(orders)
             || self.refunded_but_kept.compress_below(orders)
             || self.notes.compress_below(orders)
+            || self.sale_changes.compress_below(orders)
             || self.passes.lines.compress_below(orders)
             || self.counter.records.compress_below(orders)
             || self.receipts.issued.compress_below(orders)

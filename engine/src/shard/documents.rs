@@ -177,12 +177,12 @@ impl Shard {
 
     /// A reissued invoice states when the receipt that it replaces was paid.
     fn original_paid_at(&self, document: &TaxReceipt) -> Option<Timestamp> {
-        if document.kind != ReceiptKind::Sale || document.corrects.is_empty() {
+        if document.corrects.is_empty() {
             return None;
         }
         let first = self.first_version(document);
         let index = self.receipts.of(first.order).iter().position(|it| it.number == first.number)?;
-        self.paid_at(first.order, index as u32).or(Some(first.at))
+        self.backdated_to(first.order, index as u32).or(Some(first.at))
     }
 
     /// A credit note repeats the document that it corrects. A reissued invoice names the performance as it is now, but keeps
@@ -201,8 +201,8 @@ impl Shard {
         Some(DocumentDetails { exemption_note, seller_address, ..at_issue_of(credited.unwrap_or(document))? })
     }
 
-    pub(super) fn paid_at(&self, id: OrderId, document: u32) -> Option<Timestamp> {
-        self.attributes_of(id)?.paid_at.get(&document).copied()
+    pub(super) fn backdated_to(&self, id: OrderId, document: u32) -> Option<Timestamp> {
+        self.attributes_of(id)?.booked_at.get(&document).copied()
     }
 
     pub(super) fn document_contents(&self, id: OrderId) -> Vec<DocumentContent> {
@@ -217,11 +217,12 @@ impl Shard {
                     }
                 };
             let details = issued.get(index as usize).and_then(|it| self.details_of(it));
+            let receipt = issued.get(index as usize).filter(|it| it.kind == ReceiptKind::Sale);
             DocumentContent {
                 details,
                 invoice: invoice.cloned(),
                 buyer_address: buyer_address.cloned(),
-                paid_at: self.paid_at(id, index).or_else(|| self.original_paid_at(issued.get(index as usize)?)),
+                paid_at: receipt.and_then(|it| self.backdated_to(id, index).or_else(|| self.original_paid_at(it))),
             }
         };
         (0..=issued.len() as u32).map(content).collect()

@@ -24,6 +24,7 @@ mod jobs;
 mod layouts;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
+mod movements;
 mod notifications;
 pub(crate) mod orders;
 mod orphans;
@@ -98,6 +99,8 @@ pub struct Shard {
     pictures: pictures::Pictures,
     /// The history of organisers' changes, by order counter.
     notes: Table<Vec<crate::OrderNote>>,
+    /// By order counter. See [`movements`].
+    sale_changes: Table<Vec<crate::SaleChange>>,
     /// Places of orders that were refunded although the buyer keeps them.
     refunded_but_kept: Table<Places>,
     /// The buyers of the most recent ended holds, by hold counter.
@@ -167,6 +170,7 @@ impl Shard {
             links: Table::default(),
             pictures: pictures::Pictures::default(),
             notes: Table::default(),
+            sale_changes: Table::default(),
             refunded_but_kept: Table::default(),
             past_holders: Table::default(),
             pending_payments: Table::default(),

@@ -58,6 +58,8 @@ impl Shard {
             &ShardQuery::PollsDue { queue, now, after } => ShardAnswer::PollsDue(self.due_polls(queue, now, after)),
             ShardQuery::Referenced(references) => ShardAnswer::Referenced(self.resolve_references(references)),
             ShardQuery::Ledger(filter) => return self.ledger(*filter),
+            ShardQuery::Movements(filter) => return self.movement_page(*filter),
+            ShardQuery::Withdrawn(id) => return self.withdrawn(*id, 0, 0),
             ShardQuery::Sinks(only) => ShardAnswer::Sinks(self.sinks_view(only.as_deref())),
             ShardQuery::Lanes(filter) => ShardAnswer::Lanes(self.lane_views(filter)),
             ShardQuery::Parked { sink, lane, limit } => ShardAnswer::Parked(self.parked_view(sink, *lane, *limit)),
@@ -146,7 +148,15 @@ impl Shard {
             ShardQuery::SalesBreakdown(id) => return self.sales_breakdown(*id),
             ShardQuery::CounterEntries(filter) => ShardAnswer::CounterEntries(self.counter_page(filter)),
             ShardQuery::OrderReceipts(id) => ShardAnswer::OrderReceipts(self.order_receipts(*id).map(Box::new)),
-            ShardQuery::Receipts(filter) => ShardAnswer::Receipts(self.receipt_page(filter)),
+            ShardQuery::Receipts(filter) => {
+                let (booked, next) = self.receipt_page(filter);
+                let receipts = booked.into_iter().map(|it| it.receipt).collect();
+                ShardAnswer::Receipts(crate::ReceiptPage { receipts, next })
+            }
+            ShardQuery::BookedReceipts(filter) => {
+                let (booked, next) = self.receipt_page(filter);
+                ShardAnswer::BookedReceipts(booked, next)
+            }
             ShardQuery::Arrivals(id) => ShardAnswer::Arrivals(self.arrivals(*id).map(Box::new)),
             ShardQuery::ReturnTerms(id) => ShardAnswer::ReturnTerms(self.return_terms(*id)),
             ShardQuery::WaitlistStatus(id) => ShardAnswer::WaitlistStatus(self.waitlist_status(*id)),

@@ -108,6 +108,7 @@ impl Shard {
         self.identity.index_order(order, organisation, false);
         self.erase_recipients(counter, |_| true);
         self.passes.lines.remove(counter);
+        self.sale_changes.remove(counter);
         self.refunded.remove(counter);
         self.refunded_but_kept.remove(counter);
         self.names.remove(counter);

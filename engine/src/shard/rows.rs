@@ -78,6 +78,7 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xc2, tours.hold_rounds),
     table!(0xc3, tours.ballots),
     table!(0xd0, identity.released_orders),
+    table!(0xd1, sale_changes),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE

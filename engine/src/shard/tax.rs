@@ -15,8 +15,8 @@ use crate::protocol::validation::check_user_text;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    Event, GroupId, INVOICE_RETENTION, Invoice, LineId, OrderId, OrderReceipts, Outcome, ReceiptFilter, ReceiptKind,
-    ReceiptLine, ReceiptPage, Refusal, Rules, Sequence, SetTaxTerms, ShowtimeId, TAX_VERSIONS_MAX, TaxRate, TaxReceipt,
+    BookedReceipt, Event, GroupId, INVOICE_RETENTION, Invoice, LineId, OrderId, OrderReceipts, Outcome, ReceiptFilter,
+    ReceiptKind, ReceiptLine, Refusal, Rules, Sequence, SetTaxTerms, ShowtimeId, TAX_VERSIONS_MAX, TaxRate, TaxReceipt,
     TaxTerms, TaxTotal, Timestamp, allocate,
 };
 use serde::{Deserialize, Serialize};
@@ -271,32 +271,30 @@ impl Shard {
         Some(OrderReceipts { receipts, invoice: self.receipts.invoices.get(&[id.counter()]).cloned() })
     }
 
-    /// One page of documents. It ends with the query's first step.
-    pub(super) fn receipt_page(&self, filter: &ReceiptFilter) -> ReceiptPage {
+    /// One page of documents, and the next cursor. It ends with the query's first step.
+    pub(super) fn receipt_page(&self, filter: &ReceiptFilter) -> (Vec<BookedReceipt>, Option<OrderId>) {
         let is_wanted = |id: &ShowtimeId| {
             filter.showtime.is_none_or(|wanted| wanted == *id) && self.receipts.series.contains_key(&[id.0])
         };
         let showtimes: BTreeSet<_> = self.showtimes.of_organisation(filter.organisation).filter(is_wanted).collect();
         let before = if showtimes.is_empty() { 0 } else { filter.before.map_or(u64::MAX, |order| order.counter()) };
-        let mut page = ReceiptPage::default();
+        let mut page = Vec::new();
         let mut budget = QueryBudget::new(&self.state.bounds);
         for (counter, issued) in self.receipts.issued.iter_before(before) {
-            // Tax is due for the period in which the money arrived.
-            let is_found = |&(it, index): &(&TaxReceipt, u32)| {
-                showtimes.contains(&it.showtime)
-                    && (filter.from..filter.until).contains(&self.paid_at(it.order, index).unwrap_or(it.at))
-            };
-            for (receipt, _) in issued.iter().zip(0..).filter(is_found) {
-                budget.spend(cost::COPY * (1 + receipt.lines.len()));
-                page.receipts.push(receipt.clone());
+            for (receipt, index) in issued.iter().zip(0..).filter(|(it, _)| showtimes.contains(&it.showtime)) {
+                // Tax is due for the period in which the money arrived.
+                let booked_at = self.backdated_to(receipt.order, index).unwrap_or(receipt.at);
+                if (filter.from..filter.until).contains(&booked_at) {
+                    budget.spend(cost::COPY * (1 + receipt.lines.len()));
+                    page.push(BookedReceipt { booked_at, receipt: receipt.clone() });
+                }
             }
             budget.spend(self.receipts.issued.read_cost(counter));
             if budget.is_spent() {
-                page.next = Some(OrderId::new(self.state.group, counter));
-                break;
+                return (page, Some(OrderId::new(self.state.group, counter)));
             }
         }
-        page
+        (page, None)
     }
 
     /// Verifies that no series has a gap, and that each order's documents add up to the money that it keeps.

@@ -20,7 +20,7 @@ queries! {
     /// A query to a shard.
     ///
     /// The entries marked as superseded are answered only for gateways and relays of 0.6.0, and have no typed form. Use
-    /// [`GetOrderRecords`] instead. The release after 0.7.0 need not answer them.
+    /// [`GetOrderRecords`], [`GetMovements`] or [`GetBookedReceipts`] instead. The release after 0.7.0 need not answer them.
     pub enum ShardQuery => ShardAnswer in ShardQuery {
         /// Everything public about a showtime, its settings and prices.
         Showtime(id: ShowtimeId) as GetShowtime in id.group() => Showtime: Option<Box<ShowtimeView>>;
@@ -170,9 +170,8 @@ queries! {
         MoneyDue(filter: MoneyFilter) as GetMoneyDue => MoneyDue: MoneyPage;
         /// The transactions that have these references, up to [`REFERENCES_MAX`].
         Referenced(references: Vec<String>) as GetReferenced => Referenced: Vec<Option<(OrderId, PaymentId)>>;
-        /// An organisation's ledger entries for a period.
-        Ledger(filter: LedgerFilter) as GetLedger
-            => Ledger { lines, next }: (Vec<LedgerLine>, Option<OrderId>) = (lines, next);
+        /// Superseded.
+        Ledger(filter: LedgerFilter);
         /// The sinks that relays serve, or only the one with this name.
         Sinks(only: Option<String>) as GetSinks => Sinks: SinksView;
         /// Dead-lettered lanes, in order.
@@ -301,8 +300,8 @@ queries! {
         /// An order's receipts and credit notes. Empty if the order is unknown.
         OrderReceipts(id: OrderId) as GetOrderReceipts in id.group()
             => OrderReceipts(receipts): crate::OrderReceipts = receipts.map(|it| *it).unwrap_or_default();
-        /// One page of an organisation's receipts and credit notes.
-        Receipts(filter: crate::ReceiptFilter) as GetReceipts => Receipts: crate::ReceiptPage;
+        /// Superseded.
+        Receipts(filter: crate::ReceiptFilter);
         /// The contact of a buyer who is queued, or was on a cancelled showtime's waitlist.
         BuyerContact(id: ShowtimeId, user: UserId) as GetBuyerContact in id.group()
             => BuyerContact(contact): Option<Contact> = contact.map(|it| *it);
@@ -379,6 +378,14 @@ queries! {
         } as GetOrderRecords => OrderRecords: Vec<crate::OrderRecord>;
         /// All settings of a showtime or a round.
         Settings(id: ShowtimeId) as GetShowtimeSettings in id.group() => Settings: Option<Box<crate::SettingsView>>;
+        /// One page of an organisation's money movements in a period, and the next cursor.
+        Movements(filter: LedgerFilter) as GetMovements
+            => Movements(page, next): (Vec<crate::MoneyMovement>, Option<OrderId>) = (page, next);
+        /// One page of an organisation's receipts and credit notes by their booking time, and the next cursor.
+        BookedReceipts(filter: crate::ReceiptFilter) as GetBookedReceipts
+            => BookedReceipts(page, next): (Vec<crate::BookedReceipt>, Option<OrderId>) = (page, next);
+        /// What a showtime has lost to disputes and to refunds made at the provider, in minor units.
+        Withdrawn(id: ShowtimeId) as GetWithdrawn in id.group() => Withdrawn: i64;
     }
 }
 
@@ -653,4 +660,10 @@ pub enum ShardAnswer {
     OrderRecords(Vec<crate::OrderRecord>),
     /// The answer to [`ShardQuery::Settings`].
     Settings(Option<Box<crate::SettingsView>>),
+    /// The answer to [`ShardQuery::Movements`].
+    Movements(Vec<crate::MoneyMovement>, Option<OrderId>),
+    /// The answer to [`ShardQuery::BookedReceipts`].
+    BookedReceipts(Vec<crate::BookedReceipt>, Option<OrderId>),
+    /// The answer to [`ShardQuery::Withdrawn`].
+    Withdrawn(i64),
 }

@@ -225,6 +225,7 @@ impl Shard {
         let showtime = order.showtime;
         let credited = old_price.amount.min(net_captured(order));
         let voided: Vec<LineId> = old.iter().map(|it| it.id).collect();
+        self.begin_sale_change(id);
         let documented = self.issue_credit_note(id, credited, &old);
         self.release_unordered_hold(args.exchange.hold, events);
         let added = self.swap_places(id, &voided, &new, events);
@@ -242,6 +243,8 @@ impl Shard {
             let prices = added.iter().copied().zip(unwaived.iter().map(|it| it.price));
             self.attributes_mut(id).unwaived_prices.extend(prices);
         }
+        let cause = crate::SaleCause::Exchange((difference.amount > 0).then_some(payment));
+        self.book_sale_change(id, cause, self.state.now);
         self.record_given_away(id, payment, given_away);
         self.record_reduction(id, reduced);
         // Money that was taken before the showtime had tax terms gets no receipt later.

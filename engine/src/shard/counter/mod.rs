@@ -55,7 +55,7 @@ fn negated(money: Money) -> Money {
 }
 
 impl Counter {
-    fn entries_of(&self, order: OrderId) -> &[CounterEntry] {
+    pub(super) fn entries_of(&self, order: OrderId) -> &[CounterEntry] {
         self.records.get(order.counter()).map_or(&[], |record| &record.entries)
     }
 
@@ -122,6 +122,7 @@ impl Shard {
         self.book_payment(
             &RecordPayment { order: id, payment, outcome: PaymentOutcome::Succeeded, amount },
             true,
+            self.state.now,
             events,
         )?;
         self.put_counter_payment(id, payment, amount, tender);

@@ -36,6 +36,7 @@ impl Model {
         self.emit_for(before.showtime, Event::EntryReversed { order: args.order, id, kind, amount });
         let foreign = before.foreign.iter().position(|it| it.captured.currency == amount.currency);
         let mut taken = amount.amount;
+        let is_correction = !is_recall && entry.payment_method == BY_TRANSFER;
         if !is_refund {
             if let Some(open) = self.submitted_refund(args.order) {
                 return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
@@ -49,7 +50,14 @@ impl Model {
                 return Err(Refusal::MoreThanDue { due: held });
             }
             if foreign.is_none() && before.refund_due.amount < taken {
+                let documents = self.receipts.issued.len();
                 self.withdraw_purchase(index, args.pay_by.max(self.now));
+                if let Some(credit_note) = self.receipts.issued.get(documents)
+                    && is_correction
+                {
+                    let sold_at = self.last_payment_at(args.order);
+                    self.books.paid_at.insert(credit_note.number.clone(), sold_at);
+                }
             }
         }
 
@@ -82,12 +90,18 @@ impl Model {
         if is_refund {
             self.offset_shortfall(index, amount);
         }
-        let returned_at = Some(self.now);
+        let returned_at = if is_correction { entry.moved_at } else { Some(self.now) };
         let memo = self.free_text_to_store(args.order, &args.memo);
         self.store(args.order, Transaction { state: TransactionState::Ended, returned_at, memo, ..entry })?;
         self.plan_refund(args.order, None);
         self.report_if_refunded(index, before.state);
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
+    }
+
+    pub(super) fn last_payment_at(&self, order: OrderId) -> Timestamp {
+        let all = self.payment_history.get(&order).into_iter().flat_map(|it| &it.transactions);
+        let paid = all.filter(|it| (it.kind, it.state) == (TransactionKind::Payment, TransactionState::Done));
+        paid.filter_map(|it| it.moved_at).max().unwrap_or(Timestamp(0))
     }
 
     fn withdraw_purchase(&mut self, index: usize, pay_by: Timestamp) {

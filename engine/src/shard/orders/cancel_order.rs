@@ -1,6 +1,5 @@
 //! `CancelOrder`: cancels an order that is not paid.
 
-use super::closed_state;
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::attributes::SharedCodeUse;
@@ -22,9 +21,8 @@ impl Shard {
         if self.state.rules().ends_are_final {
             self.transactions.change(args.order, |payment_history| payment_history.was_canceled = true);
         }
-        let order = self.order_mut(args.order);
-        order.state = closed_state(order, OrderState::Canceled);
-        let order = order.clone();
+        self.close_unpaid_order(args.order, OrderState::Canceled);
+        let order = self.order_mut(args.order).clone();
         let user = order.user;
         let places = order.places.clone();
         let total = order.total;

@@ -155,8 +155,8 @@ impl Shard {
         let hold = self.free_hold(hold_id);
         self.count_promo_use(id, false);
         self.set_shared_code_use(id, SharedCodeUse::GivenBack);
+        self.close_unpaid_order(id, OrderState::Expired);
         let order = self.order_mut(id);
-        order.state = closed_state(order, OrderState::Expired);
         let showtime = order.showtime;
         events.push(
             showtime,
@@ -166,6 +166,19 @@ impl Shard {
         self.emit_blocked_again(showtime, &hold.places.seats, events);
         self.block_occupied_seats(id, &hold.places.seats, events);
         self.end_admission_if_bought(self.ticket_of_hold(hold_id, &hold), events);
+    }
+
+    /// Moves a pending order to `state`. Its part payments become due for refund.
+    fn close_unpaid_order(&mut self, id: OrderId, state: OrderState) {
+        let has_money = self.order(id).is_ok_and(|order| order.refund_due.amount > 0);
+        if has_money {
+            self.begin_sale_change(id);
+        }
+        let order = self.order_mut(id);
+        order.state = closed_state(order, state);
+        if has_money {
+            self.book_sale_change(id, crate::SaleCause::End, self.state.now);
+        }
     }
 
     /// Whether a place of an unpaid order can no longer admit. A guest who came in before their transfer was reversed

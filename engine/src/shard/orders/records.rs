@@ -34,6 +34,7 @@ impl Shard {
                 RecordValue::Counter(self.counter_account(id).unwrap_or(empty))
             }
             RecordPart::Notes => RecordValue::Notes(self.order_notes(id)),
+            RecordPart::Movements => RecordValue::Movements(self.order_movements(order)),
             RecordPart::Shop => RecordValue::Shop(self.shop_data(id).cloned().unwrap_or_default()),
         })
     }

@@ -1,12 +1,11 @@
-//! Payment queries: pending payments and refunds, look-up by provider reference, and the ledger.
+//! Payment queries: pending payments and refunds, and look-up by provider reference.
 
 use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::{
-    BY_CASH, BY_TERMINAL, BY_TRANSFER, BY_WRITE_OFF, CancellationTasks, ERASED_ADDRESS, LedgerFilter, LedgerLine,
-    Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderState, OrderView, PaymentId, PaymentOutcome, ProviderUse,
-    QueryStep, REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind,
-    TransactionState,
+    BY_CASH, BY_TERMINAL, BY_TRANSFER, CancellationTasks, ERASED_ADDRESS, MoneyFilter, MoneyPage, MoneyView, OrderId,
+    OrderState, OrderView, PaymentId, ProviderUse, REFERENCES_MAX, ShowtimeId, Timestamp, Transaction,
+    TransactionKind as Kind, TransactionState,
 };
 use std::collections::BTreeSet;
 
@@ -14,18 +13,6 @@ use std::collections::BTreeSet;
 const PAGE_LEN: usize = 50;
 /// The scan limit per page, applied separately to payments and refunds.
 const SCANNED_MAX: usize = 1_000;
-/// A ledger page ends after the order that brings it to this many lines.
-const LINES_MAX: usize = 2_000;
-
-/// The state of an incremental scan for one ledger page.
-struct LedgerScan {
-    filter: LedgerFilter,
-    showtimes: BTreeSet<ShowtimeId>,
-    /// Only orders before this one are still to be read.
-    before: u64,
-    scanned: usize,
-    lines: Vec<LedgerLine>,
-}
 
 impl Shard {
     pub(in crate::shard) fn money_view(&self, order: &OrderView) -> MoneyView {
@@ -71,80 +58,6 @@ impl Shard {
     pub(in crate::shard) fn resolve_references(&self, references: &[String]) -> Vec<Option<(OrderId, PaymentId)>> {
         let found = references.iter().take(REFERENCES_MAX).map(|reference| self.transactions.referenced(reference));
         found.map(|found| found.map(|(counter, id)| (OrderId::new(self.state.group, counter), id))).collect()
-    }
-
-    pub(in crate::shard) fn ledger(&self, filter: LedgerFilter) -> QueryStep<Self> {
-        let showtimes: BTreeSet<ShowtimeId> = self.showtimes.of_organisation(filter.organisation).collect();
-        let before = if showtimes.is_empty() { 0 } else { filter.before.map_or(u64::MAX, |order| order.counter()) };
-        self.read_ledger(LedgerScan { filter, showtimes, before, scanned: 0, lines: Vec::new() })
-    }
-
-    fn read_ledger(&self, mut reading: LedgerScan) -> QueryStep<Self> {
-        let mut budget = QueryBudget::new(&self.state.bounds);
-        let mut next = None;
-        for (counter, order) in self.orders.iter_before(reading.before) {
-            if reading.scanned == self.state.bounds.orders_scanned_max || reading.lines.len() >= LINES_MAX {
-                next = Some(OrderId::new(self.state.group, reading.before));
-                break;
-            }
-            if budget.is_spent() {
-                return QueryStep::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
-            }
-            reading.scanned += 1;
-            reading.before = counter;
-            budget.spend(self.orders.read_cost(counter));
-            if reading.showtimes.contains(&order.showtime) {
-                let lines = self.ledger_lines_of(order);
-                let span = reading.filter.from..reading.filter.until;
-                budget.spend(cost::COPY * lines.len());
-                reading.lines.extend(lines.into_iter().filter(|line| span.contains(&line.at)));
-            }
-        }
-        QueryStep::Answer(ShardAnswer::Ledger { lines: reading.lines, next })
-    }
-
-    /// The ledger lines of an order. A bounced refund has two lines, so that a past day's totals never change.
-    fn ledger_lines_of(&self, order: &OrderView) -> Vec<LedgerLine> {
-        let line = |of: &Transaction, at, sign: i64| LedgerLine {
-            at,
-            order: order.order,
-            showtime: order.showtime,
-            id: of.id,
-            kind: of.kind,
-            amount: Money { amount: sign * of.amount.amount, ..of.amount },
-            payment_method: of.payment_method.clone(),
-            reference: of.reference.clone(),
-            charge: of.charge.clone(),
-            memo: of.memo.clone(),
-        };
-        let sign = |kind| if kind == Kind::Payment { 1 } else { -1 };
-        let transactions =
-            self.transactions.of(order.order).map_or(&[][..], |payment_history| &payment_history.transactions);
-        let mut lines = Vec::new();
-        for payment in self.older_payments.of(order.order).chain(&order.payments) {
-            let kind = if payment.refund { Kind::Refund } else { Kind::Payment };
-            // A transaction opened later under the same id has no ledger line, so it does not represent this payment.
-            let has_transaction =
-                transactions.iter().any(|it| (it.id, it.kind) == (payment.payment, kind) && it.moved_at.is_some());
-            if payment.outcome == PaymentOutcome::Succeeded && !has_transaction {
-                let bare = Transaction::new(payment.payment, kind, "", payment.amount, payment.at);
-                lines.push(line(&bare, payment.at, sign(kind)));
-            }
-        }
-        for transaction in transactions {
-            lines.extend(transaction.moved_at.map(|at| line(transaction, at, sign(transaction.kind))));
-            lines.extend(transaction.returned_at.map(|at| line(transaction, at, -sign(transaction.kind))));
-        }
-        // A write-off moves no money, so its two lines cancel out.
-        for (write_off, number) in self.write_offs(order).into_iter().zip(1..) {
-            let amount = Money { amount: write_off.amount, ..order.total };
-            for kind in [Kind::Payment, Kind::OutsideRefund] {
-                let entry = Transaction::new(PaymentId(number), kind, BY_WRITE_OFF, amount, write_off.at);
-                lines.push(line(&entry, write_off.at, sign(kind)));
-            }
-        }
-        lines.retain(|line| line.amount.amount != 0);
-        lines
     }
 
     pub(in crate::shard) fn provider_use(&self, since: Timestamp, before: u64) -> ProviderUse {

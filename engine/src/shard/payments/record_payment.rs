@@ -7,7 +7,7 @@ use crate::shard::orders::ENTRY_ENDED;
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, exceeds_currency_limit};
 use crate::{
     Event, Money, OrderId, OrderState, OrderView, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal,
-    TransactionKind,
+    SaleCause, Timestamp, TransactionKind,
 };
 
 /// Validates the currency and amount of a payment or refund. For refunds, `min` is 1.
@@ -34,15 +34,16 @@ enum PaymentEffect {
 
 impl Shard {
     pub(crate) fn record_payment(&mut self, args: &RecordPayment, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.book_payment(args, false, events)
+        self.book_payment(args, false, self.state.now, events)
     }
 
     /// Records a payment. With `accumulates`, money already received and due for refund also counts towards the order's
-    /// total.
+    /// total. `moved_at` is the payment's booking time.
     pub(in crate::shard) fn book_payment(
         &mut self,
         args: &RecordPayment,
         accumulates: bool,
+        moved_at: Timestamp,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         // Validate first, so that a refused command changes nothing.
@@ -79,10 +80,17 @@ impl Shard {
         // Mutate and emit events.
         let &RecordPayment { order: id, payment, outcome, amount } = args;
         let showtime = order.showtime;
-        if matches!(effect, PaymentEffect::Refund(ENTRY_ENDED))
-            && has_succeeded
-            && order.state == OrderState::PendingPayment
-        {
+        let is_sale = !matches!(effect, PaymentEffect::Refund(_));
+        let changes_sale = has_succeeded && !(is_sale && self.is_untouched(order));
+        let is_pending = order.state == OrderState::PendingPayment;
+        let mut booked_at = moved_at;
+        if is_sale && moved_at < self.state.now && self.state.rules().dates_movements {
+            booked_at = moved_at.max(self.last_payment_at(id));
+        }
+        if changes_sale {
+            self.begin_sale_change(id);
+        }
+        if matches!(effect, PaymentEffect::Refund(ENTRY_ENDED)) && has_succeeded && is_pending {
             // While an order is pending, its money waits for the rest of a transfer and is not refunded.
             self.expire_order(id, events);
         }
@@ -99,7 +107,12 @@ impl Shard {
         self.unpark_refund(id);
         if has_succeeded {
             events.push(showtime, Event::PaymentSucceeded { order: id, payment, amount });
+            let documents = self.receipts.of(id).len();
             self.capture_payment(id, amount, effect, accumulates, events);
+            self.backdate_documents(id, documents, booked_at);
+            if changes_sale {
+                self.book_sale_change(id, SaleCause::Payment(Some(payment)), booked_at);
+            }
         } else {
             self.mark_changed(id);
             events.push(showtime, Event::PaymentFailed { order: id, payment, amount });

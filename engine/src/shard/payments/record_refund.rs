@@ -7,7 +7,7 @@ use crate::shard::Shard;
 use crate::shard::orders::{closed_state, due_in, has_refund_due};
 use crate::{
     Event, Money, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, PaymentView, REFUND_ATTEMPTS_MAX,
-    RecordRefund, Refusal, TransactionKind, TransactionState,
+    RecordRefund, Refusal, SaleCause, TransactionKind, TransactionState,
 };
 
 /// The effect of a refund report, with the refund's index in the order's payment list if it is listed.
@@ -25,7 +25,12 @@ impl Shard {
         let effect = self.refund_effect(args)?;
 
         let is_new = !matches!(effect, RefundEffect::None(Outcome::PaymentKnown { .. }));
+        let cause = match effect {
+            RefundEffect::Bounced(_) => SaleCause::Reversal(args.refund),
+            RefundEffect::None(_) | RefundEffect::Ended(_) => SaleCause::Payout(args.refund),
+        };
         if is_new {
+            self.begin_sale_change(args.order);
             self.close_transaction(args.order, (args.refund, TransactionKind::Refund), args.outcome, args.amount);
         }
         let state_before = self.order(args.order)?.state;
@@ -34,6 +39,10 @@ impl Shard {
             RefundEffect::Ended(known) => self.book_refund(args, known, events),
             RefundEffect::Bounced(known) => self.bounce_refund(args, known, events),
         };
+        // Only an unpaid order's refund changes more than the amount that is due.
+        if is_new && state_before == OrderState::PendingPayment {
+            self.book_sale_change(args.order, cause, self.state.now);
+        }
         self.report_if_refunded(args.order, state_before, events);
         self.plan_refund(args.order, Some((args.refund, args.outcome)));
         let RecordRefund { order, refund, amount, .. } = *args;

@@ -101,6 +101,7 @@ impl Shard {
     /// Makes a refund due.
     pub(crate) fn apply_refund(&mut self, id: OrderId, refund: Refund, reason: &str, events: &mut Events) -> Outcome {
         let Refund { part, charged, keeps_places, amount, line_ids, tickets } = refund;
+        self.begin_sale_change(id);
         self.issue_credit_note(id, amount.amount, &tickets);
         let stored = self.free_text_to_store(id, reason);
         self.record_order_change(id, crate::OrderChanged::Refunded { amount, reason: stored });
@@ -125,6 +126,7 @@ impl Shard {
             self.plan_refund(id, None);
         }
         self.record_refunded_lines(id, amount.amount, taken_back);
+        self.book_sale_change(id, crate::SaleCause::Refund, self.state.now);
         self.report_if_refunded(id, OrderState::Completed, events);
         Outcome::Ordered { order }
     }

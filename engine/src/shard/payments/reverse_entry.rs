@@ -16,8 +16,8 @@ use crate::shard::holds::Hold;
 use crate::shard::orders::{due_in, has_refund_due, net_captured};
 use crate::shard::tax::CreditedLine;
 use crate::{
-    Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places, Refusal, ReverseEntry, Timestamp,
-    Transaction, TransactionKind, TransactionState,
+    BY_TRANSFER, Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places, Refusal,
+    ReverseEntry, SaleCause, Timestamp, Transaction, TransactionKind, TransactionState,
 };
 
 /// The reason given for released seats.
@@ -80,6 +80,11 @@ impl Shard {
         }
 
         let now = self.state.now;
+        // A transfer that was entered by mistake never happened, so its correction counts on the same day.
+        let is_correction = !is_recall && entry.payment_method == BY_TRANSFER && self.state.rules().dates_movements;
+        let returned_at = if is_correction { entry.moved_at.unwrap_or(now) } else { now };
+        let mut booked_at = returned_at;
+        self.begin_sale_change(id);
         events.push(showtime, Event::EntryReversed { order: id, id: args.id, kind: entry.kind, amount });
         if is_refund {
             self.undo_refund(id, index, args.id, amount);
@@ -87,7 +92,10 @@ impl Shard {
             self.offset_shortfall(id, amount);
         } else {
             if amount.amount - shortfall > due {
+                booked_at = returned_at.max(self.last_payment_at(id));
+                let documents = self.receipts.of(id).len();
                 self.withdraw_purchase(id, args.pay_by, events)?;
+                self.backdate_documents(id, documents, booked_at);
             }
             let outcome = PaymentOutcome::Failed;
             self.record_bounce(id, index, PaymentView { payment: args.id, outcome, amount, at: now, refund: false });
@@ -97,9 +105,9 @@ impl Shard {
             }
         }
         let state = TransactionState::Ended;
-        let returned_at = Some(now);
         let memo = self.free_text_to_store(id, &args.memo);
-        self.put_transaction(id, Transaction { state, returned_at, memo, ..entry });
+        self.put_transaction(id, Transaction { state, returned_at: Some(returned_at), memo, ..entry });
+        self.book_sale_change(id, SaleCause::Reversal(args.id), booked_at);
         self.plan_refund(id, None);
         self.report_if_refunded(id, state_before, events);
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })

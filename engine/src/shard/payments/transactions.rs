@@ -20,6 +20,8 @@ pub(in crate::shard) struct Transactions {
     pub(in crate::shard) reminders: Table<Timestamp>,
     /// The hash of each reference and charge, with the counter of its order. Derived.
     references: BTreeSet<(u64, u64)>,
+    /// The counters of the orders that have a dispute, an offset or a refund made at the provider. Derived.
+    pub(in crate::shard) withdrawals: BTreeSet<u64>,
 }
 
 /// The key of a poll time. Two keys per order suffice, because an order has at most one pending payment and one planned
@@ -35,6 +37,13 @@ fn hash(reference: &str) -> u64 {
 fn index_of(counter: u64, history: &PaymentHistory) -> impl Iterator<Item = (u64, u64)> {
     let names = history.transactions.iter().flat_map(|transaction| [&transaction.reference, &transaction.charge]);
     names.filter(|name| !name.is_empty()).map(move |name| (hash(name), counter))
+}
+
+fn has_withdrawal(history: &PaymentHistory) -> bool {
+    history.transactions.iter().any(|it| {
+        matches!(it.kind, TransactionKind::Dispute | TransactionKind::OutsideRefund)
+            || it.payment_method == crate::BY_OFFSET
+    })
 }
 
 /// Whether a transaction ended without moving money, so that it may be evicted.
@@ -73,11 +82,15 @@ impl Transactions {
         change(&mut history);
         history.transactions.shrink_to_fit();
         self.references.extend(index_of(counter, &history));
+        if has_withdrawal(&history) {
+            self.withdrawals.insert(counter);
+        }
         self.histories.insert(counter, history);
     }
 
     /// Deletes an order's payment history.
     pub(in crate::shard) fn remove(&mut self, order: OrderId) {
+        self.withdrawals.remove(&order.counter());
         for entry in index_of(order.counter(), &self.histories.remove(order.counter()).unwrap_or_default()) {
             self.references.remove(&entry);
         }
@@ -112,9 +125,10 @@ impl Transactions {
         self.histories.compress_below(counter)
     }
 
-    /// Rebuilds the index.
+    /// Rebuilds the indexes.
     pub(in crate::shard) fn finish_load(&mut self) {
         self.references = self.index();
+        self.withdrawals = self.histories.iter().filter(|it| has_withdrawal(it.1)).map(|it| it.0).collect();
     }
 
     fn index(&self) -> BTreeSet<(u64, u64)> {

@@ -205,6 +205,7 @@ impl MachineAndModel {
                 &kept.get(&order.order).copied().unwrap_or(0),
                 &(order.captured.amount - order.refunded.amount - model.shortfall(order.order)),
             )?;
+            self.check_movements(order)?;
             let ShardAnswer::WriteOffs(mut write_offs) = self.shard.query(&ShardQuery::WriteOffs(order.showtime))
             else {
                 return Err("the answer has no write-offs".into());
@@ -212,6 +213,18 @@ impl MachineAndModel {
             write_offs.retain(|it| it.order == order.order);
             require_equal("write-offs", &write_offs, &model.write_offs(order.order))
         })
+    }
+
+    /// Checks that an order's sale changes, stored or inferred, add up to the model's order.
+    fn check_movements(&self, order: &OrderView) -> Result<(), String> {
+        let sales = self.shard.order_movements(order).sales;
+        let sum = |of: fn(&SaleChange) -> i64| sales.iter().map(of).sum::<i64>();
+        let due = order.refund_due.amount;
+        require_equal("kept", &sum(|it| it.kept), &(order.captured.amount - order.refunded.amount - due))?;
+        let unallocated = if order.state == OrderState::PendingPayment { due } else { 0 };
+        require_equal("unallocated", &sum(|it| it.unallocated), &unallocated)?;
+        let places = if order.state == OrderState::Completed { order.places.line_ids().len() } else { 0 };
+        require_equal("tickets", &sum(|it| it.tickets.iter().map(|it| it.count).sum()), &(places as i64))
     }
 
     /// All orders that match, fetched page by page.
