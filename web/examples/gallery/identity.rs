@@ -211,7 +211,6 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
         passkeys: vec![listed("Safari, iPhone", "", false)],
         providers: vec![listed("GitHub", "", true), listed("University", "", false)],
         sessions: vec![listed("Firefox, Linux", "", true), listed("Safari, iPhone", "", false), listed("", "", false)],
-        ..AccountView::default()
     };
     add(samples, "account", Topic::Account(Box::new(full)), &[("name", "Ann Byrne"), ("reminders", "1")]);
     let unverified = AccountView { email: Some(ANN.1.to_owned()), has_password: true, ..AccountView::default() };
