@@ -68,6 +68,29 @@ fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
 }
 
 #[test]
+fn called_page_follows_a_turn_that_another_device_takes() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &[]);
+    let laptop = driver.window(LAPTOP.0, LAPTOP.1);
+    let phone = driver.window(390, 844);
+    laptop.open(&sale_url(&cluster, &showtime));
+    // Without `enter`, the form leads to the call, and not straight to the seats.
+    laptop.run("document.querySelector('form[action$=join]').submit()");
+    laptop.wait_for("[data-stand=called]");
+    let link = laptop.run(r#"return document.querySelector('a[href*="/place/"]').href"#);
+    phone.open(link.as_str().expect("the link to the place"));
+    assert_eq!(phone.wait_for("[data-buyer-status]"), "It’s your turn.");
+    phone.click("main form button");
+    phone.wait_for("[data-stand=called]");
+    phone.click(".your-turn button");
+    phone.wait_for("#best");
+    laptop.run("document.dispatchEvent(new Event('visibilitychange'))");
+    laptop.wait_for("#best");
+}
+
+#[test]
 fn waiting_page_shows_a_cancellation() {
     let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };

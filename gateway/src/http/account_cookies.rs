@@ -2,14 +2,14 @@
 
 use super::language;
 use super::problem::Problem;
-use super::session::{self, Session, buyer_cookie, clear_organiser_cookie, cookie, set_cookie};
+use super::session::{self, Session, buyer_cookie, clear_organiser_cookie, cookie, place_cookie, set_cookie};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::{AppState, IssuedSession, SignInContext};
 use crate::tokens::Caller;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, HeaderValue, header};
-use vestibule_engine::AuthLevel;
+use vestibule_engine::{AuthLevel, ShowtimeId};
 
 /// How long a sign-in may wait for a second factor or an identity provider, in seconds.
 const PENDING_SECS: u64 = 15 * 60;
@@ -90,12 +90,15 @@ pub(crate) async fn after_authentication(app: &AppState, caller: Caller) -> Resu
     Ok(vec![buyer_cookie(app, caller).await?, set_cookie("pending", "", 0, &app.ctx.site())?])
 }
 
-/// Clears cookies on sign-out, so that the browser's next user sees nothing of the previous one.
-pub(crate) fn signed_out(app: &AppState) -> Result<Vec<HeaderValue>, Problem> {
+/// Clears cookies on sign-out, so that the browser's next user sees nothing of the previous one. `places` are the
+/// showtimes that have a place cookie.
+pub(crate) fn signed_out(app: &AppState, places: &[ShowtimeId]) -> Result<Vec<HeaderValue>, Problem> {
     let site = app.ctx.site();
-    let removed =
-        ["session", "pending", "queues", "links", "typed"].into_iter().map(|name| set_cookie(name, "", 0, &site));
-    removed.chain([clear_organiser_cookie(&site)]).collect()
+    let removed = ["session", "pending", "queues", "sales", "links", "typed"]
+        .into_iter()
+        .map(|name| set_cookie(name, "", 0, &site));
+    let places = places.iter().map(|&showtime| place_cookie(app, showtime, "", 0));
+    removed.chain(places).chain([clear_organiser_cookie(&site)]).collect()
 }
 
 /// Marks a browser that has opened the scanner, and so may hold unsynced scans.

@@ -13,6 +13,7 @@
 //! | `admitted`         | an admission token, which gives priority during load shedding |
 //! | `joined`           | the result of a join, for the page that follows it |
 //! | `queues`           | the queues that this browser has joined, so that every page can show their status |
+//! | `sales`            | the showtimes in which this browser had a place or an order, so that event pages can say so |
 //! | `typed`            | checkout form input, until the order is placed |
 //!
 //! On HTTPS the names have the `__Host-` prefix, so that no other host can set them. Cookies are ignored if the request
@@ -99,6 +100,11 @@ impl Session {
         Ok(verified.filter(|v| matches!(v.caller.grant, Grant::DeviceLink { showtime: of, .. } if of == *named)))
     }
 
+    /// The showtimes that have a place cookie, valid or not.
+    pub(crate) fn place_showtimes(&self) -> impl Iterator<Item = ShowtimeId> {
+        self.places.iter().map(|(showtime, _)| *showtime)
+    }
+
     /// The caller in a showtime that the path does not name.
     pub(crate) async fn caller_in(&self, app: &AppState, showtime: ShowtimeId) -> Result<Option<Caller>, Problem> {
         let verified = match self.place(app, showtime).await? {
@@ -120,12 +126,20 @@ impl Session {
         if !self.places.is_empty()
             && let Some(showtime) = showtime_of(app, params).await?
             && let Some(verified) = self.place(app, showtime).await?
+            // The browser keeps access to the orders that it had placed before it got the place cookie.
+            && !(self.own.is_some() && Box::pin(names_order_of_another(app, verified.caller, params)).await)
         {
             return Ok(Some(verified.caller));
         }
         let Some(Verified { caller, .. }) = own.await? else { return Ok(None) };
         resolve_owner(app, caller, params).await.map(Some)
     }
+}
+
+/// Whether the path names an order that is not the caller's.
+async fn names_order_of_another(app: &AppState, caller: Caller, params: &PathParams) -> bool {
+    let Some(ResourceId::Order(order)) = path_resource(params) else { return false };
+    app.checkout.get_order(caller, order).await.is_err_and(|error| error.is_not_found())
 }
 
 /// Verifies a cookie's token. An invalid token is treated as absent, because the browser cannot fix it.

@@ -113,10 +113,11 @@ pub(crate) use payments::refunds::{RefundPreview, RefundSelection, refundable_am
 pub(crate) use pricing::ticket_type_spec::TicketTypeSpec;
 pub(crate) use queue::admission::{QueueJoinResult, ticket_id};
 pub(crate) use queue::beacons::run_beacon_delivery;
+pub(crate) use queue::buyer_stage::{BuyerStage, is_in_queue};
 pub(crate) use queue::draw::DrawInclusionProof;
 pub(crate) use queue::entry_gate::{GateProofs, invitation_code_id};
 pub(crate) use queue::queue_contacts::ContactMethods;
-pub(crate) use queue::waitlist::{EntryWithShowtime, WaitlistRequest};
+pub(crate) use queue::waitlist::{EntryWithShowtime, WaitlistRequest, offer_len_max};
 pub(crate) use queue::waitlist_settings::WaitlistOverview;
 pub(crate) use readiness::warning::{Risk, Warning};
 pub(crate) use receipts::journal::{ReceiptJournal, rate_text, tax_columns};

@@ -17,9 +17,12 @@ import { replaceLiveParts, replacePage, fetchPage } from "./refresh.js";
 import { leaveIfAdmitted } from "./room.js";
 import { showTerms } from "./sale-terms.js";
 import { SharedFeed } from "./shared-feed.js";
+import { resumeSound, unlockSound } from "./sound.js";
 import { counted, number } from "./texts.js";
+import { allowSleep, keepAwake } from "./wake-lock.js";
 
 const REFRESH_WITH_FEED = 60; // seconds
+const REFRESH_WHEN_CALLED = 10; // seconds; the turn may be taken on another device, which the feed does not show
 const SILENCE_MAX = 30; // seconds after which the feed itself gives up a silent stream
 const PROMPT_RELOADS = 3; // later ones in a row wait longer: near a sell-out, the details can change back and forth
 const REFRESH_WHEN_DUE = 2; // seconds until the next try if the feed says that it is our turn, but the page does not yet
@@ -72,6 +75,7 @@ function isDue({ phase, place }) {
 function refreshInterval(now) {
   if (isDue(now)) return REFRESH_WHEN_DUE;
   if (queued) return Infinity;
+  if (now.phase === "called") return Math.min(now.renew, REFRESH_WHEN_CALLED);
   // A buyer who missed a call is called next, but has no queue position to compare with the feed's cursor.
   const isNext = now.phase === "waiting" && !now.place;
   return feed?.flows && !isNext ? Math.max(REFRESH_WITH_FEED, now.renew) : now.renew;
@@ -85,6 +89,9 @@ async function refresh() {
   // This page may be the response to a form, whose address cannot be read by GET.
   const response = await fetchPage(`/showtimes/${before.showtime}${location.search}`);
   const fresh = response && one("main[data-stand]", response.page);
+  // The buyer has gone on to the seats or to an order, in another tab or on another device.
+  const isOurs = response?.ok && one("link[href^='/assets/']", response.page); // not a Wi-Fi network's sign-in page
+  if (isOurs && !fresh) return location.replace(response.url);
   if (!response || !fresh) {
     failures += 1;
     // Never retry faster than the normal polling interval.
@@ -100,7 +107,7 @@ async function refresh() {
     chime();
     notify(before.showtime, one("[data-call]", response.page));
     // Leaving would cut the chime and the notification short.
-    setTimeout(leaveIfAdmitted, sound || document.hidden ? 1500 : 0, response.page);
+    setTimeout(leaveIfAdmitted, isSoundOn || document.hidden ? 1500 : 0, response.page);
     return;
   }
   // A valid queue page can still have an error status.
@@ -117,7 +124,7 @@ async function refresh() {
   } else {
     if (fresh.dataset.stand === "called" || before.phase === "before" && fresh.dataset.stand !== "before") chime();
     replacePage(response.page, response.url + (one("main[data-room]") ? location.hash : ""));
-    for (const box of all("[data-sound]")) /** @type {HTMLInputElement} */ (box).checked = sound !== undefined;
+    showSoundSwitch();
     showSwitches();
     if (fresh.dataset.stand === "called") notify(before.showtime, one("main [data-call]"));
   }
@@ -160,6 +167,7 @@ async function showPlace() {
   showAvailability(status);
   if (queueState().phase !== phase) {
     if (phase === "before") chime();
+    showSoundSwitch();
     one("main h1")?.setAttribute("tabindex", "-1");
     one("main h1")?.focus({ preventScroll: true });
     if (isDue(queueState())) scheduleRefresh(0);
@@ -298,19 +306,30 @@ function hideOffline() {
 
 // The sound ------------------------------------------------------------------------------------------------------
 
-/** @type {AudioContext | undefined} */
-let sound; // browsers allow it only after a click; undefined while the sound is off
+let isSoundOn = false;
 
 document.addEventListener("change", (event) => {
   const box = event.target;
   if (!(box instanceof HTMLInputElement) || !box.matches("[data-sound]")) return;
-  sound?.close();
-  sound = box.checked ? new AudioContext() : undefined;
+  isSoundOn = box.checked;
+  if (isSoundOn) {
+    unlockSound();
+    keepAwake(); // a locked phone runs no scripts
+  } else {
+    allowSleep();
+  }
+  showSoundSwitch();
   chime(0.3); // a sample, which also shows whether the device is muted
 });
 
+function showSoundSwitch() {
+  for (const box of all("[data-sound]")) /** @type {HTMLInputElement} */ (box).checked = isSoundOn;
+  for (const hint of all("[data-sound-hint]")) hint.hidden = !isSoundOn;
+}
+
 /** Plays a three-note chime. */
 function chime(loudness = 1) {
+  const sound = isSoundOn && resumeSound();
   if (!sound) return;
   for (const [index, pitch] of [523, 659, 784].entries()) {
     const at = sound.currentTime + index * 0.35;
@@ -328,6 +347,7 @@ function chime(loudness = 1) {
 
 const { showtime, phase, renew: first } = queueState();
 showSwitches();
+showSoundSwitch(); // a browser may restore the ticked box after a reload, but not the permission to play
 // A room's visitor has already asked for the site, so they need not ask for a place in the queue as well.
 // A browser without cookies comes back from the form to this same page, and must not join again in a loop.
 if (document.referrer !== location.href.split("#")[0]) one("form[data-joins-at-once] button")?.click();
@@ -349,7 +369,7 @@ if (first) {
     if (!connected) timers.outage = setTimeout(() => scheduleRefresh(0), (queued?.reloadDelay ?? 0) * 1000);
   };
   feed = new SharedFeed(showtime, follow, onState, () => queued?.wantsStream ?? queueState().renew !== Infinity);
-  if (!queued) scheduleRefresh(first);
+  if (!queued) scheduleRefresh(phase === "called" ? refreshInterval(queueState()) : first);
   watchRoom();
   setInterval(() => queued?.updateCountdown(), REFRESH_WITH_FEED * 1000);
   document.addEventListener("timerend", (event) => {

@@ -4,8 +4,9 @@ use super::sample::{add_variant, find_name};
 use super::{DAY, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::Retake::{Free, Outside, Taken};
 use vestibule_web::views::{
-    BandPrice, Bought, Checkout, Console, Delay, EntryRequirements, IdentityPage, LiveTerms, Loss, NextPhase, Notice,
-    Place, PriceStep, QueuePage, QueueViewState, Topic, Turn, UnpaidOrder,
+    BandPrice, Bought, BuyerStatus, BuyerStatusKind, Checkout, Console, Delay, EntryRequirements, EventPage,
+    IdentityPage, LiveTerms, Loss, MyTickets, NextPhase, Notice, Place, PlacePage, PriceStep, QueuePage,
+    QueueViewState, Topic, Turn, UnpaidOrder,
 };
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -117,4 +118,32 @@ fn add_checkout_pages(samples: &mut Vec<Sample>) {
     slip.may_insist = true;
     let bought = Bought { quantity: 2, href: "/orders/order_8F3K22".to_owned() };
     add_variant(samples, "seats-first", "bought").frame.bought = Some(bought);
+    add_variant(samples, "seats-first-bought", "basket-empty").frame.notice = Some(Notice::BasketEmpty);
+    add_buyer_statuses(samples);
+}
+
+fn add_buyer_statuses(samples: &mut Vec<Sample>) {
+    let statuses = [
+        ("queued", BuyerStatusKind::Queued),
+        ("called", BuyerStatusKind::Called),
+        ("choosing", BuyerStatusKind::Choosing),
+        ("waitlisted", BuyerStatusKind::Waitlisted { position: 3 }),
+        ("offered", BuyerStatusKind::Offered { until: moment(OPENING + DAY) }),
+        ("basket", BuyerStatusKind::Basket { count: 2 }),
+        ("paying", BuyerStatusKind::Paying { total: euros(190) }),
+        ("ticketed", BuyerStatusKind::Ticketed { count: 2 }),
+    ];
+    for (index, (name, kind)) in statuses.into_iter().enumerate() {
+        let status = Some(BuyerStatus { kind, href: "/tickets".to_owned() });
+        add_variant(samples, "event-one", name).view::<EventPage>().showtimes[0].buyer_status.clone_from(&status);
+        if index % 3 == 1 {
+            add_variant(samples, "event", name).view::<EventPage>().showtimes[0].buyer_status.clone_from(&status);
+        }
+        if name == "waitlisted" {
+            add_variant(samples, "tickets", name).view::<MyTickets>().places[0].status.clone_from(&status);
+        }
+        if name == "ticketed" {
+            add_variant(samples, "place", name).view::<PlacePage>().status = status;
+        }
+    }
 }

@@ -9,7 +9,6 @@ use vestibule_web::views::{
     OpenTier, OrganiserOrder, OtherDatesPage, PagerView, PerformanceChoice, PerformanceChoices, PhaseStart, PhasesPage,
     PlanConflict, PlanStep, Planner, PriceBand, PriceRow, PricingPage, QueuePage, RunTotals, SaleSchedule, Seats,
     SettingChange, SettingPart, SettingPreview, ShowtimeListPage, TimeRow, Topic, UnfinishedJob, VenuePage,
-    WaitlistPlace,
 };
 
 const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access shared-code phases windows opening closing \
@@ -242,8 +241,6 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     checkout.returns = Some("waitlist");
     checkout.returns_until = Some(day(7));
     checkout.choices.as_mut().expect("the sample has choices").refusal = Some("amount_changed");
-    add_variant(samples, "tickets", "waiting").view::<MyTickets>().places[0].waitlist_entry =
-        Some(WaitlistPlace { position: 3, offer_ends_at: None });
     let order = add_variant(samples, "office-order", "erased").view::<OrganiserOrder>();
     order.name = None;
     order.address = "erased@invalid".to_owned();

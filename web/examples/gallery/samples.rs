@@ -248,6 +248,7 @@ fn home() -> Home {
     let plain = Card { category: None, next_at: None, price_from: None, ..card("event_4", "Open stage", 0, 0) };
     Home {
         filters: Filters::default(),
+        query_without_category: String::new(),
         cities: vec!["Cork".to_owned(), "Galway".to_owned()],
         categories: vec!["Concert".to_owned(), "Theatre".to_owned()],
         events: vec![
@@ -585,7 +586,7 @@ fn tickets() -> MyTickets {
     };
     let orders =
         vec![card("order_8F3K22", false, false), card("order_9A1B33", true, false), card("order_7C2D44", false, true)];
-    MyTickets { orders, places: vec![QueueCard { show: show(), waitlist_entry: None }], ..MyTickets::default() }
+    MyTickets { orders, places: vec![QueueCard { show: show(), status: None }], ..MyTickets::default() }
 }
 
 fn draws() -> Vec<(&'static str, DrawPage)> {
@@ -617,7 +618,7 @@ fn place_page() -> PlacePage {
     PlacePage {
         show: show(),
         token: "abc.def".to_owned(),
-        place: Some(842),
+        status: None,
         ends_at: Some(moment(SATURDAY + DAY)),
         order: None,
     }

@@ -60,6 +60,9 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     let mut taken = request.clone();
     taken.wrong.insert("entry".to_owned(), "exists");
     add(samples, "join-taken", join(prices()), taken, true);
+    let mut too_many = request.clone();
+    too_many.wrong.insert("quantity".to_owned(), "waitlist-too-many");
+    add(samples, "join-too-many", join(prices()), too_many, true);
     let mut refused = request.clone();
     refused.wrong.insert("seats".to_owned(), "available");
     add(samples, "join-refused", join(prices()[..1].to_vec()), refused, false);
@@ -75,6 +78,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("after-rounds", WaitlistState::AfterRounds),
         ("closed", WaitlistState::Closed),
         ("left", WaitlistState::Left),
+        ("offer-bought", WaitlistState::OfferBought),
         ("offer-ended", WaitlistState::OfferEnded),
     ] {
         add(samples, name, page, Forms::default(), true);

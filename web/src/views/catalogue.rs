@@ -1,7 +1,7 @@
 //! The list of events, and the page of one event.
 
 use super::{
-    Compression, Facts, Moment, Money, PageView, PagerView, Picture, SaleSchedule, Show, VenueAccess, WaitlistPlace,
+    BuyerStatus, Compression, Facts, Moment, Money, PageView, PagerView, Picture, SaleSchedule, Show, VenueAccess,
 };
 use serde::Serialize;
 
@@ -10,6 +10,8 @@ use serde::Serialize;
 pub struct Home {
     /// The search, as it was typed.
     pub filters: Filters,
+    /// The search as a query string, for the links that change only its category.
+    pub query_without_category: String,
     /// The cities to choose from. If empty, the page shows a text field instead.
     pub cities: Vec<String>,
     /// The categories to choose from. If empty, the page shows a text field instead.
@@ -67,7 +69,7 @@ impl PageView for EventPage {
     }
 
     fn is_public(&self) -> bool {
-        true
+        self.showtimes.iter().all(|row| row.buyer_status.is_none())
     }
 
     fn compression(&self) -> Compression {
@@ -142,7 +144,8 @@ pub struct ShowtimeRow {
     pub is_only_accessible_left: bool,
     pub has_reduced_prices: bool,
     pub invites_to_waitlist: bool,
-    pub waitlist_entry: Option<WaitlistPlace>,
+    /// Where the visitor stands in this sale.
+    pub buyer_status: Option<BuyerStatus>,
 }
 
 /// The state of a sale, as shown to visitors without a queue ticket.

@@ -38,6 +38,8 @@ pub enum Notice {
     NoSuchCode,
     /// The hold has ended; its seats are free again (`hold_gone`).
     HoldGone,
+    /// The hold has ended, perhaps in one of the visitor's orders.
+    BasketEmpty,
     /// The hold cannot be extended any more (`hold_total_reached`).
     NoMoreTime,
     /// The bank did not accept the card. Nothing was charged.
@@ -176,6 +178,29 @@ pub enum Retake {
     Taken,
     /// The visitor may no longer choose seats.
     Outside,
+}
+
+/// Where the visitor stands in a sale, on a page that mentions the sale.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BuyerStatus {
+    #[serde(flatten)]
+    pub kind: BuyerStatusKind,
+    /// The page on which the visitor continues.
+    pub href: String,
+}
+
+/// The stage of a [`BuyerStatus`]. A `count` is a number of tickets.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum BuyerStatusKind {
+    Queued,
+    Called,
+    Choosing,
+    Waitlisted { position: u64 },
+    Offered { until: Moment },
+    Basket { count: u32 },
+    Paying { total: Money },
+    Ticketed { count: u32 },
 }
 
 /// Tickets that were paid for.

@@ -1,9 +1,9 @@
 //! The checkout, order and ticket pages.
 
 use super::{
-    Awaited, Compression, FormField, Hold, HoldItem, Moment, Money, OrderReceiptsView, PageView, PassRow,
+    Awaited, BuyerStatus, Compression, FormField, Hold, HoldItem, Moment, Money, OrderReceiptsView, PageView, PassRow,
     PassTermsView, PaymentOptions, PricedItems, ReceivedCard, RemainingTurn, SaleSchedule, SeatName, ShortLink, Show,
-    TicketChoices, VenueAccess, WaitlistOffer, WaitlistPlace,
+    TicketChoices, VenueAccess, WaitlistOffer,
 };
 use serde::Serialize;
 
@@ -161,8 +161,8 @@ pub struct PlacePage {
     pub show: Show,
     /// The token from the URL, for the form `POST /place/{token}`.
     pub token: String,
-    /// The queue position or ticket number, if known.
-    pub place: Option<u64>,
+    /// Where the owner of the link stands.
+    pub status: Option<BuyerStatus>,
     /// When the link expires.
     pub ends_at: Option<Moment>,
     /// The order that the link opens. `None` if the link opens a queue ticket.
@@ -306,7 +306,8 @@ pub struct OrderEmailForm {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct QueueCard {
     pub show: Show,
-    pub waitlist_entry: Option<WaitlistPlace>,
+    /// `None` in a ballot, or if it could not be read.
+    pub status: Option<BuyerStatus>,
 }
 
 /// A short link code that the visitor entered and that was rejected.

@@ -66,13 +66,6 @@ pub struct WaitlistOffer {
     pub expires_at: Moment,
 }
 
-/// The visitor's entry on a waitlist.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct WaitlistPlace {
-    pub position: u64,
-    pub offer_ends_at: Option<Moment>,
-}
-
 /// The content of a [`WaitlistPage`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
@@ -103,6 +96,8 @@ pub enum WaitlistState {
     Closed,
     /// The visitor has left the waitlist or declined an offer.
     Left,
-    /// The offer has expired, or was declined or ordered.
+    /// The offer has expired or was declined, or its order has ended.
     OfferEnded,
+    /// The offer was bought, and this browser has no access to the tickets.
+    OfferBought,
 }

@@ -45,6 +45,43 @@ await test("a page that cannot follow the status is refreshed for a new message 
   await until(() => text("h1") === "1 person");
 });
 
+await test("the sound switch keeps the screen on, and the sound returns after an interruption", async () => {
+  const lock = { released: false, release: async () => { lock.released = true; } };
+  let requests = 0;
+  const request = async () => {
+    requests += 1;
+    return Object.assign(lock, { released: false });
+  };
+  Object.defineProperty(navigator, "wakeLock", { value: { request }, configurable: true });
+  const audioSession = { type: "auto" };
+  Object.defineProperty(navigator, "audioSession", { value: audioSession, configurable: true });
+  const { resume } = AudioContext.prototype;
+  let resumes = 0;
+  AudioContext.prototype.resume = async () => { resumes += 1; };
+  const box = Object.assign(document.createElement("input"), { type: "checkbox" });
+  const hint = Object.assign(document.createElement("p"), { hidden: true });
+  box.dataset.sound = "";
+  hint.dataset.soundHint = "";
+  document.body.append(box, hint);
+  try {
+    box.click();
+    await until(() => requests === 1);
+    equal([audioSession.type, hint.hidden], ["playback", false]);
+    // The phone is locked and unlocked.
+    await new Promise((done) => setTimeout(done));
+    lock.released = true;
+    resumes = 0;
+    document.dispatchEvent(new Event("visibilitychange"));
+    await until(() => requests === 2 && resumes > 0);
+    box.click();
+    await until(() => lock.released && hint.hidden);
+  } finally {
+    AudioContext.prototype.resume = resume;
+    box.remove();
+    hint.remove();
+  }
+});
+
 await test("the offline notice is shown until a retry succeeds", async () => {
   respondWith(() => null);
   stream.emit(status(99, { message: "Bye" }));

@@ -1,7 +1,7 @@
 problem-not_found = Seite nicht gefunden
 problem-not_found-lead = Der Link ist möglicherweise falsch oder veraltet. Ihre Tickets öffnen Sie über den Link in Ihrer Bestellbestätigung.
 problem-gone = Diese Seite ist abgelaufen
-problem-gone-lead = Es wurde nichts abgebucht. Bitte beginnen Sie noch einmal.
+problem-gone-lead = Bitte beginnen Sie noch einmal. Falls Sie schon bestellt haben, finden Sie Ihre Bestellung unter „Meine Tickets“.
 problem-link_over = Dieser Link funktioniert nicht mehr
 problem-link_over-lead = Er ist abgelaufen oder wurde ersetzt. Wenn Sie Tickets gekauft haben, verwenden Sie den Link in Ihrer neuesten E-Mail.
 problem-too_many = Einen Moment, bitte

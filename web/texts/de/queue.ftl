@@ -81,6 +81,7 @@ queue-progress = Fortschritt in der Warteschlange
 queue-place = Ihre Position
 queue-kept = Ihre Position bleibt erhalten, auch wenn Sie die Seite schließen. Sobald Sie an der Reihe sind, haben Sie { $claim } Zeit, um zu starten.
 sound-turn = Signalton, wenn ich dran bin
+sound-hint = Lassen Sie diese Seite geöffnet. Ein gesperrtes Handy bleibt möglicherweise stumm.
 notify-turn = Benachrichtigen, wenn ich dran bin
 notify-blocked = Ihr Browser erlaubt dieser Seite keine Benachrichtigungen. Das können Sie in seinen Einstellungen ändern.
 queue-drawn = Ihre Position wurde ausgelost.
@@ -185,10 +186,26 @@ turn-missed = Ihre Zeit ist abgelaufen. Sie können sich wieder anstellen.
 turn-see = Ansehen
 turn-continue = Weiter
 
+## Where a buyer stands, on other pages
+
+buyer-status-queued = Sie sind in der Warteschlange.
+buyer-status-called = Sie sind an der Reihe.
+buyer-status-choosing = Sie können jetzt Ihre Tickets wählen.
+buyer-status-waitlisted = Sie stehen auf Platz { $position } der Warteliste.
+buyer-status-offered = Wir reservieren Tickets für Sie bis { $when }.
+buyer-status-basket = { $count ->
+    [one] Sie haben { $count } Ticket im Warenkorb.
+   *[other] Sie haben { $count } Tickets im Warenkorb.
+}
+buyer-status-see-waitlist = Details ansehen
+buyer-status-see-offer = Angebot ansehen
+buyer-status-buy-more = Weitere Tickets kaufen
+notice-basket_empty = Ihr Warenkorb ist leer.
+
 ## Eine Wartenummer, die von einem anderen Gerät kommt
 
 place-head = Auf diesem Gerät fortfahren
-place-text = Ihre Position in der Warteschlange gilt dann auf beiden Geräten.
+place-text = Ihre Position und Ihre Tickets für diese Veranstaltung sind dann auf beiden Geräten verfügbar.
 place-button = Hier fortfahren
 place-ends = Der Link gilt bis { $when }.
 

@@ -1,7 +1,7 @@
 problem-not_found = Page not found
 problem-not_found-lead = The link may be incorrect or out of date. If you’re looking for your tickets, use the link in your confirmation email.
 problem-gone = This page has expired
-problem-gone-lead = You haven’t been charged. Please start again.
+problem-gone-lead = Please start again. If you’ve already ordered, you’ll find your order under “My tickets”.
 problem-link_over = This link no longer works
 problem-link_over-lead = It has expired or been replaced. If you’ve bought tickets, use the link in your latest email.
 problem-too_many = One moment, please

@@ -81,6 +81,7 @@ queue-progress = Queue progress
 queue-place = Your queue position
 queue-kept = You won’t lose your place if you close this page. When it’s your turn, you’ll have { $claim } to start.
 sound-turn = Play a sound when it’s my turn
+sound-hint = Keep this page open. A locked phone may stay silent.
 notify-turn = Show a notification when it’s my turn
 notify-blocked = Your browser doesn’t allow notifications from this site. You can change that in its settings.
 queue-drawn = Your position was drawn at random.
@@ -185,10 +186,26 @@ turn-missed = Your turn has ended. You can rejoin the queue.
 turn-see = View queue
 turn-continue = Continue
 
+## Where a buyer stands, on other pages
+
+buyer-status-queued = You’re in the queue.
+buyer-status-called = It’s your turn.
+buyer-status-choosing = You can choose your tickets now.
+buyer-status-waitlisted = You’re number { $position } on the waiting list.
+buyer-status-offered = We’re holding tickets for you until { $when }.
+buyer-status-basket = { $count ->
+    [one] You have { $count } ticket in your basket.
+   *[other] You have { $count } tickets in your basket.
+}
+buyer-status-see-waitlist = View details
+buyer-status-see-offer = View offer
+buyer-status-buy-more = Buy more tickets
+notice-basket_empty = Your basket is empty.
+
 ## Moving a queue position to another device
 
 place-head = Continue on this device
-place-text = Your place in the queue will be available on both devices.
+place-text = Your place and your tickets for this event will be available on both devices.
 place-button = Continue here
 place-ends = The link expires on { $when }.
 

@@ -16,7 +16,7 @@ pub(super) fn is_shown(context: &ShowtimeContext) -> bool {
     let status = &context.status;
     let id = context.showtime.id();
     let is_on_sale = id.is_round() || status.tour_dates().any(|(date, _)| date.showtime == id);
-    let is_shopping = context.standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping);
+    let is_shopping = context.standing.admitted_ticket().is_some();
     let is_buying = is_shopping || context.bypasses_queue || context.current_hold().is_some();
     status.ballot().is_some() && is_on_sale && !is_buying
 }

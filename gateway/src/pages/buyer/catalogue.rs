@@ -1,5 +1,6 @@
 //! The list of events, and the page of one event with its showtimes.
 
+use super::buyer_status::{Freshness, load_status};
 use super::saved_links::SavedLinks;
 use crate::cache::{CachedEvent, DateOptions, Status};
 use crate::http::extract::{Id, Query};
@@ -19,7 +20,7 @@ use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use vestibule_api::convert::time::{day_begins, day_ends};
-use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
+use vestibule_engine::{EventFilter, EventId, QueueState, SEARCH_LEN_MAX, ShowtimeRecord, Timestamp};
 use vestibule_web::views::{
     Card, EventPage, Filters, Home, KINDS, PriceRange, ShowtimeRow, ShowtimeState, VenueAccess,
 };
@@ -65,34 +66,57 @@ pub(crate) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     let [cities, categories] = app.catalogue.event_facets();
     // Needed when the results came from the directory instead of the cache.
     cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
-    let view =
-        Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
+    let view = Home {
+        query_without_category: query_without_category(&filters),
+        filters,
+        cities,
+        categories,
+        events: cards,
+        next: next.map(|next| next_page_url(&visit.path, next)),
+    };
     visit.render(StatusCode::OK, view, FrameSettings::default()).await
 }
 
 /// Returns a page of events and the cursor of the next page. The text search does not cover categories, so a text that
-/// names one lists that category, and its first page also has the first matches of the text in other categories.
+/// names one searches that category for its other words. Its first page also has the first matches of the whole text
+/// in other categories.
 async fn search(
     app: &AppState,
     filter: EventFilter,
     calendar: DateOptions,
 ) -> Result<(Vec<EventId>, Option<EventId>), Problem> {
     let found = app.ctx.list_events_by_calendar(filter.clone(), calendar).await?;
-    let text = filter.text.as_deref().filter(|_| filter.category.is_none());
-    let Some(category) = text.and_then(|text| named_category(app, text)) else {
+    let named = filter.text.as_deref().and_then(|text| split_category(app, text));
+    let is_allowed = |category: &str| filter.category.as_ref().is_none_or(|it| it.to_lowercase() == category);
+    let Some((category, rest)) = named.filter(|(category, _)| is_allowed(category)) else {
         return Ok((found.events.iter().map(|entry| entry.event).collect(), found.next));
     };
     let is_first_page = filter.after.is_none();
     let others = found.events.iter().filter(|entry| entry.details.category.trim().to_lowercase() != category);
     let mut events: Vec<EventId> = others.filter(|_| is_first_page).map(|entry| entry.event).collect();
-    let filter = EventFilter { text: None, category: Some(category), ..filter };
+    let filter = EventFilter { text: non_empty(&rest), category: Some(category), ..filter };
     let listed = app.ctx.list_events_by_calendar(filter, calendar).await?;
     events.extend(listed.events.iter().map(|entry| entry.event));
     Ok((events, listed.next))
 }
 
+/// The category that a search text or one of its words names, and the remaining words: "concerts in Vienna" gives
+/// "concert" and "Vienna".
+fn split_category(app: &AppState, text: &str) -> Option<(String, String)> {
+    if text.len() > SEARCH_LEN_MAX {
+        return None;
+    }
+    let [_, categories] = app.catalogue.event_facets();
+    if let Some(category) = named_category(&categories, text) {
+        return Some((category, String::new()));
+    }
+    let words = || text.split([' ', ',']).filter(|word| !word.is_empty() && !word.eq_ignore_ascii_case("in"));
+    let (name, category) = words().find_map(|word| Some((word, named_category(&categories, word)?)))?;
+    Some((category, words().filter(|word| *word != name).collect::<Vec<_>>().join(" ")))
+}
+
 /// The category that a search text names, in any offered language and in the singular or plural.
-fn named_category(app: &AppState, text: &str) -> Option<String> {
+fn named_category(categories: &[String], text: &str) -> Option<String> {
     /// Pairs of a category and a word of its label, except short ones such as "and".
     static LABELS: LazyLock<BTreeSet<(String, String)>> = LazyLock::new(|| {
         let mut labels = BTreeSet::new();
@@ -105,10 +129,17 @@ fn named_category(app: &AppState, text: &str) -> Option<String> {
     });
     let text = text.to_lowercase();
     let names = [text.as_str(), text.strip_suffix(['s', 'e', 'n']).unwrap_or(&text)];
-    let [_, categories] = app.catalogue.event_facets();
-    categories.into_iter().find(|category| {
+    let named = categories.iter().find(|&category| {
         names.iter().any(|&name| name == category.as_str() || LABELS.contains(&(category.clone(), name.to_owned())))
-    })
+    });
+    named.cloned()
+}
+
+/// The query string of a search, for the links that change only its category.
+fn query_without_category(filters: &Filters) -> String {
+    let pairs = [("q", &filters.q), ("city", &filters.city), ("from", &filters.from), ("to", &filters.to)];
+    let pairs = pairs.into_iter().filter(|(_, value)| !value.is_empty());
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
 }
 
 /// Pagination: the URL of the next page of the same search.
@@ -200,6 +231,7 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
         _ => all.len(),
     });
     let mut directions = VenueAccess::default();
+    let waitlists = SavedLinks::read(&visit, &headers).waitlists();
     for &record in page.items {
         let Some((mut row, status)) = row(&app, &cached_event, record).await else { continue };
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
@@ -213,9 +245,13 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
         }
         if let Some(status) = status.as_ref().filter(|status| available_count(&status.view) == 0) {
             row.invites_to_waitlist = visit.invites_to_waitlist(record.showtime, &status.view, false).await;
-            if SavedLinks::read(&visit, &headers).waitlists().contains(&record.showtime) {
-                row.waitlist_entry = visit.waitlist_place(record.showtime).await;
-            }
+        }
+        if let Some(status) = &status
+            && (visit.knows_sale(record.showtime) || waitlists.contains(&record.showtime))
+            && showtime.terms().cancellation.is_none()
+        {
+            let zone = cached_event.zone(record.venue);
+            row.buyer_status = load_status(&visit, &showtime, status, zone, Freshness::Cached).await;
         }
         let is_selling = matches!(row.state, ShowtimeState::Open | ShowtimeState::Soon { .. } | ShowtimeState::Paused);
         if is_selling && status.as_ref().is_some_and(|status| status.stale_age().is_none()) {

@@ -3,6 +3,7 @@
 //! A GET only shows the position and changes nothing, because link previewers also open links. Submitting the form sets
 //! a cookie that grants access to the owner's holdings in that one showtime.
 
+use super::buyer_status::status_view;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
@@ -41,11 +42,10 @@ pub(crate) async fn show_link(Path(token): Path<String>, mut visit: Visit, query
     let cached_event = load_event(&app, &showtime).await;
     let status = showtime.status().await?;
     let standing = app.queue.get_buyer_state(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
-    let ticket = standing.ticket.as_ref();
     let show = visit.add_showtime(&showtime, cached_event.as_deref());
     let ends_at = Timestamp(verified.expires_at.saturating_mul(1_000));
     let view = PlacePage {
-        place: ticket.and_then(|ticket| ticket.place),
+        status: status_view(&standing, id, &status, show.starts_at.zone.as_deref()),
         ends_at: Some(moment(ends_at, show.starts_at.zone.as_deref())),
         show,
         token,

@@ -2,6 +2,7 @@
 //!
 //! - `catalogue` lists events. `showtime` picks `queue`, `seats` or `checkout`, whose forms go to `queue_forms`,
 //!   `hold_forms` and `payment_forms`.
+//! - `buyer_status` says on other pages where the visitor stands in a sale.
 //! - Waiting: `draw`, `contact` (turn notifications), `device_link`, `tour` and `ballot` for rounds, and `room_queue` for a room's run.
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), and `waitlist_access`
 //!   (invitations on other pages, and the authorisation of forms by a link).
@@ -10,6 +11,7 @@
 //! - After buying: `tickets`, `short_link` and `receipts`. `pass_transfer`, `received_pass` and `returns` share `pass_page`.
 
 mod ballot;
+mod buyer_status;
 pub(super) mod catalogue;
 mod checkout;
 pub(super) mod contact;

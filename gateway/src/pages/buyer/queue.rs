@@ -4,13 +4,13 @@ use super::sale_hints::SaleHints;
 use crate::cache::{Showtime, Status};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::shared::position::{is_in_queue, is_recently_closed, is_rough_count, people_ahead, queue_position};
+use crate::pages::shared::position::{is_recently_closed, is_rough_count, people_ahead, queue_position};
 use crate::pages::shared::sale_terms::{current_prices, sale_terms};
 use crate::pages::shared::showtime_context::{ShowtimeContext, available_count, path_of};
 use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{AppState, ticket_id};
+use crate::services::{AppState, is_in_queue, ticket_id};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -47,7 +47,7 @@ pub(super) async fn view(
     hints: SaleHints,
 ) -> Result<(QueuePage, Option<u32>), Problem> {
     let status = &context.status.view;
-    let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket));
+    let ticket = context.standing.queued_ticket();
     let (state, renew_after) = match (&context.standing.ticket, status.state) {
         _ if status.method() == Method::Reject => (NOT_YET, Some(IDLE_REFRESH_SECS)),
         (Some(ticket), _) if ticket.state == TicketState::Called && context.status.is_past_round() => {
@@ -69,7 +69,7 @@ pub(super) async fn view(
             Some(IDLE_REFRESH_SECS),
         ),
         (Some(ticket), _) if is_in_queue(ticket) => queued_state(context, ticket),
-        (Some(ticket), _) if ticket.state == TicketState::Expired => {
+        (Some(ticket), _) if context.standing.expired_ticket().is_some() => {
             let id = ticket_id(ticket);
             let waiting = context.status.sale.queue.waiting;
             let waiting = (!app.queue.keeps_queue_position(id).await?).then_some(waiting);

@@ -14,7 +14,7 @@ use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::Room;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use vestibule_engine::{RoomId, TicketId, TicketState, Timestamp};
+use vestibule_engine::{RoomId, TicketId, Timestamp};
 use vestibule_room_guard::{Failure, ReturnUrl, Session, State};
 use vestibule_web::views::{RoomExit, RoomExitKind};
 
@@ -142,7 +142,7 @@ async fn current_session(visit: &Visit, room: &Room) -> Result<Option<Session>, 
         Err(error) if error.is_server_error() => return Ok(None),
         Err(error) => return Err(error.into()),
     };
-    let Some(ticket) = state.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping) else {
+    let Some(ticket) = state.admitted_ticket() else {
         return Ok(None);
     };
     let id = TicketId { showtime: run, number: ticket.number };

@@ -70,8 +70,7 @@ pub(super) async fn render(
         Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &run, show).await,
         Err(problem) => return Err(problem),
     };
-    let is_admitted = standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping);
-    if is_admitted && status.view.state != QueueState::Closed {
+    if standing.admitted_ticket().is_some() && status.view.state != QueueState::Closed {
         return visit.redirect(&exit, None, None);
     }
     let called = standing

@@ -4,6 +4,7 @@
 //!   outside ─join─▶ queued ─▶ called ─claim─▶ seats ─hold─▶ seats held ─▶ checkout ─order─▶ /orders/{id}
 //! ```
 
+use super::buyer_status::{bought, order_to_pay};
 use super::orders::order_path;
 use super::sale_hints::{SaleHints, load_schedule};
 use super::waitlist_access::offer_ended_path_of;
@@ -20,7 +21,7 @@ use crate::pages::shared::showtime_context::{
 };
 use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{is_unused, quantity};
+use crate::services::{BuyerStage, is_unused};
 use axum::response::Response;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -28,9 +29,9 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{HoldId, OrderState, OrderView, ShowtimeId};
+use vestibule_engine::{HoldId, ShowtimeId};
 use vestibule_web::PageView;
-use vestibule_web::views::{Bought, CanceledPage, Checkout, Loss, Notice, QueuePage, Seats};
+use vestibule_web::views::{CanceledPage, Checkout, Loss, Notice, QueuePage, Seats};
 
 /// Refresh interval of a page that shows a stale status and has no interval of its own.
 const STALE_REFRESH_SECS: u32 = 10;
@@ -160,16 +161,14 @@ fn render_page<'a>(
         // The submitted checkout form, if any, and the hold that it showed.
         let of_checkout =
             refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
-        let is_due = |order: &&OrderView| match of_checkout {
-            Some((_, hold)) => order.hold == hold,
-            None => refused.is_none() && order.state == OrderState::PendingPayment && context.offer().is_none(),
+        let has_ended = refused.as_ref().is_some_and(|refused| is_about_ended_step(&refused.problem));
+        let order = match of_checkout {
+            Some((_, hold)) => context.standing.orders.iter().rfind(|order| order.hold == hold).map(|it| it.order),
+            None if refused.is_none() || has_ended => order_to_pay(&app, &context.standing, &context.status).await,
+            None => None,
         };
-        // Do not redirect to an order that awaits a bank transfer: that takes days, and the buyer may want more seats
-        // meanwhile.
-        if let Some(order) = context.standing.orders.iter().rev().find(is_due)
-            && (of_checkout.is_some() || !app.bank_transfers.is_awaiting_transfer(order.order).await)
-        {
-            return visit.redirect(&order_path(order.order), None, None);
+        if let Some(order) = order {
+            return visit.redirect(&order_path(order), None, None);
         }
         // An offer that has ended cannot be held again.
         let is_for_offer = |form: &Form| form.has("offer") || (form.has("entry") && visit.caller.is_some());
@@ -181,9 +180,11 @@ fn render_page<'a>(
         let queue_id = context.standing.ticket.as_ref().map_or(id, |ticket| ticket.showtime);
         visit.current_showtime = Some(queue_id);
         let is_ballot_page = ballot::is_shown(&context);
-        visit
-            .track_queue(queue_id, !is_ballot_page && (keeps_place || queue_banner::is_in_progress(&context.standing)));
+        visit.track_queue(queue_id, !is_ballot_page && (keeps_place || context.standing.is_in_progress()));
         visit.frame.tour = tour_view(&context.status);
+        if !context.standing.orders.is_empty() {
+            visit.remember_sale(id);
+        }
         if refused.is_none()
             && notice.is_none()
             && let Some(path) = tour::redirect_path(&context)
@@ -195,6 +196,7 @@ fn render_page<'a>(
             return tour::choose_date(visit, &context, ticket, notice).boxed().await;
         }
         if is_ballot_page {
+            visit.frame.bought = bought(&context.standing);
             return ballot::render(visit, &context, refused.map(|refused| refused.problem), notice).boxed().await;
         }
         // The holds of a round are on its dates.
@@ -248,7 +250,9 @@ fn render_page<'a>(
             }
         };
         if !matches!(view, Step::Checkout(_)) {
-            visit.frame.unpaid = queue_banner::next_unpaid_order(&context.standing)
+            visit.frame.unpaid = context
+                .standing
+                .unpaid_order()
                 .map(|order| queue_banner::unpaid_order_view(order, &context.show, context.now));
         }
         visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
@@ -277,6 +281,11 @@ fn render_page<'a>(
     })
 }
 
+/// Whether a form was refused because its turn or its hold is over. Buying on another device ends both.
+fn is_about_ended_step(problem: &Problem) -> bool {
+    matches!(error_notice(problem), Some(Notice::NotAdmitted | Notice::HoldGone | Notice::OrderOver))
+}
+
 /// The message for a visitor without a hold: why the hold ended if they came to pay, or that they already have tickets.
 /// `checkout` is the checkout form that they submitted.
 fn no_hold_notice(
@@ -287,25 +296,24 @@ fn no_hold_notice(
     notice: Option<Notice>,
 ) -> Option<Notice> {
     let frame = &mut visit.frame;
-    frame.bought = bought(context);
-    let Some(pay) = query.text("pay") else { return notice };
+    frame.bought = bought(&context.standing);
+    let pay = query.text("pay");
+    // Only the checkout form names its hold. After any other request, the hold or the turn may have ended in an order.
+    if checkout.is_none() && (frame.bought.is_some() || context.standing.unpaid_order().is_some()) {
+        let has_missed_turn = matches!(context.standing.stage(&context.status), BuyerStage::Missed);
+        return match notice {
+            Some(Notice::NotAdmitted) if !has_missed_turn => None,
+            Some(Notice::HoldGone | Notice::OrderOver) => Some(Notice::BasketEmpty),
+            None if pay == Some("late") => Some(Notice::BasketEmpty),
+            notice => notice,
+        };
+    }
+    let Some(pay) = pay else { return notice };
     frame.loss = match checkout {
         _ if visit.caller.is_none() => Some(Loss::Cookies),
         Some(form) => expired_hold::end_reason(form, context.now),
         // A page whose countdown has expired sends `pay=late`.
         None => (pay == "late").then_some(Loss::Time),
     };
-    let is_back_from_paying = frame.bought.is_some() && frame.loss.is_none();
-    notice.or((!is_back_from_paying).then_some(Notice::HoldGone))
-}
-
-/// The tickets that the visitor has for this showtime.
-fn bought(context: &ShowtimeContext) -> Option<Bought> {
-    let paid: Vec<_> = context.standing.orders.iter().filter(|order| order.state == OrderState::Completed).collect();
-    let href = match paid[..] {
-        [] => return None,
-        [order] => order_path(order.order),
-        _ => "/tickets".to_owned(),
-    };
-    Some(Bought { quantity: paid.iter().map(|order| quantity(&order.places)).sum(), href })
+    notice.or(Some(Notice::HoldGone))
 }

@@ -1,5 +1,6 @@
 //! The "My tickets" page: a visitor's orders, the tickets sent to them, and the queues that they are in.
 
+use super::buyer_status::{Freshness, load_status};
 use super::orders::offline_ttl_secs;
 use super::saved_links::SavedLinks;
 use crate::common::error::ServiceError;
@@ -12,6 +13,7 @@ use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{money, show};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, quantity, refundable_amount};
+use crate::tokens::Caller;
 use axum::response::Response;
 use futures::FutureExt;
 use futures::future::join_all;
@@ -21,7 +23,9 @@ use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState, ShowtimeId};
 use vestibule_notifications::links::received_pass_path;
-use vestibule_web::views::{MyTickets, Notice, OrderCard, QueueCard, ReceivedCard, RejectedCode, Show};
+use vestibule_web::views::{
+    BuyerStatusKind, MyTickets, Notice, OrderCard, QueueCard, ReceivedCard, RejectedCode, Show,
+};
 
 /// Maximum length of an entered code, including spaces.
 pub(super) const CODE_INPUT_LEN_MAX: usize = 60;
@@ -32,6 +36,7 @@ pub(crate) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Respons
 }
 
 /// Lists orders placed in this browser, placed with the account's email address, or opened here through short links.
+/// Orders and places that this browser shares with another device count as its own.
 pub(super) async fn list(
     mut visit: Visit,
     headers: &HeaderMap,
@@ -45,6 +50,12 @@ pub(super) async fn list(
     };
     if is_complete {
         visit.track_all_queues(&holdings.places);
+    }
+    for id in visit.shared_sales() {
+        match add_shared_holdings(&visit, id, &mut holdings).boxed().await {
+            Ok(is_all) => is_complete &= is_all,
+            Err(problem) => is_complete &= !problem.code().is_server_error(),
+        }
     }
     let mut received = Vec::new();
     let mut paths = BTreeMap::new();
@@ -69,14 +80,6 @@ pub(super) async fn list(
             }
             Ok(_) => {}
             Err(error) => is_complete &= !error.is_server_error(),
-        }
-    }
-    let mut entries = BTreeMap::new();
-    for id in BTreeSet::from_iter(saved.waitlists().into_iter().chain(holdings.places.clone())) {
-        let Some(entry) = visit.waitlist_place(id).await else { continue };
-        entries.insert(id, entry);
-        if !holdings.places.contains(&id) {
-            holdings.places.push(id);
         }
     }
     let codes = saved.codes();
@@ -125,18 +128,26 @@ pub(super) async fn list(
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
     let orders: Vec<_> = cards.into_iter().map(|(_, card)| card).collect();
     let mut places = Vec::new();
-    for id in holdings.places.iter().filter(|id| !waiting.contains(id)) {
-        let Ok(showtime) = app.ctx.cache.showtime_or_round(*id).await else { continue };
+    // The holdings do not include waitlist entries.
+    let sales = holdings.places.iter().copied().chain(saved.waitlists()).chain(visit.shared_sales());
+    for id in BTreeSet::from_iter(sales) {
+        let Ok(showtime) = app.ctx.cache.showtime_or_round(id).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
-        let is_off = showtime.status().await.is_ok() && showtime.terms().cancellation.is_some();
-        if !is_off {
-            let show = Show {
-                thumbnail: cached_event.as_deref().and_then(thumbnail),
-                ..show(&showtime, cached_event.as_deref())
-            };
-            places.push(QueueCard { show, waitlist_entry: entries.get(id).cloned() });
+        let show =
+            Show { thumbnail: cached_event.as_deref().and_then(thumbnail), ..show(&showtime, cached_event.as_deref()) };
+        let zone = show.starts_at.zone.as_deref();
+        let status = match showtime.status().await {
+            Ok(_) if showtime.terms().cancellation.is_some() => continue,
+            Ok(status) => load_status(&visit, &showtime, &status, zone, Freshness::Latest).await,
+            Err(_) => None,
+        };
+        // An order has its own card.
+        let status =
+            status.filter(|it| !matches!(it.kind, BuyerStatusKind::Paying { .. } | BuyerStatusKind::Ticketed { .. }));
+        if status.is_some() || (holdings.places.contains(&id) && !waiting.contains(&id)) {
+            places.push(QueueCard { show, status });
+            cached_events.extend(cached_event);
         }
-        cached_events.extend(cached_event);
     }
     let mut cards = Vec::new();
     for (id, state, path) in received {
@@ -165,6 +176,26 @@ pub(super) async fn list(
     }
     let settings = FrameSettings { notice: (!is_complete).then_some(Notice::Incomplete), ..FrameSettings::default() };
     visit.render(status, MyTickets { orders, places, keep_seconds, wrong_code, received }, settings).await
+}
+
+/// Adds what a link from another device or from an offer gives access to. Returns whether all of it could be read.
+async fn add_shared_holdings(visit: &Visit, id: ShowtimeId, holdings: &mut BuyerHoldings) -> Result<bool, Problem> {
+    let app = &visit.app;
+    let Some(caller) = visit.caller_in(id).await?.filter(Caller::has_only_place_link) else { return Ok(true) };
+    let (shared, is_complete) = with_retry(|| app.ctx.get_buyer_holdings(caller)).await?;
+    holdings.places.extend(shared.places);
+    for order in shared.orders {
+        if holdings.orders.iter().any(|own| own.order == order.order) {
+            continue;
+        }
+        match app.checkout.get_order(caller, order.order).await {
+            Ok(_) => holdings.orders.push(order),
+            Err(error) if error.is_server_error() => return Err(error.into()),
+            // The buyer has replaced the order's link, which ends this browser's access.
+            Err(_) => {}
+        }
+    }
+    Ok(is_complete)
 }
 
 /// The showtime and the transfer's state of a received ticket that is still its recipient's.

@@ -3,7 +3,6 @@
 use crate::cache::{Showtime, Status};
 use crate::http::problem::Problem;
 use crate::pages::shared::pass_terms::terms_of_sale;
-use crate::pages::shared::position::is_in_queue;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
 use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::tour::tour_zone;
@@ -13,7 +12,7 @@ use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_engine::{QueueState, ShowtimeId, ShowtimeState, TicketState, TicketView, Timestamp};
+use vestibule_engine::{QueueState, ShowtimeId, ShowtimeState, TicketView, Timestamp};
 use vestibule_web::views::{ChooseDate, Moment, Notice, RemainingTurn};
 
 const REFRESH_SECS: u32 = 30;
@@ -35,8 +34,8 @@ pub(super) fn waiting_path(ticket: &TicketView, from: ShowtimeId) -> String {
 pub(super) fn turn_in_round(context: &ShowtimeContext) -> Option<&TicketView> {
     let status = &context.status;
     let has_turns = status.has_live_turns();
-    let ticket = context.standing.ticket.as_ref()?;
-    (context.showtime.id().is_round() && has_turns && ticket.state == TicketState::Shopping).then_some(ticket)
+    let ticket = context.standing.admitted_ticket()?;
+    (context.showtime.id().is_round() && has_turns).then_some(ticket)
 }
 
 /// The page that a visitor needs instead of this one, if any.
@@ -47,14 +46,14 @@ pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
         let waits = context.status.view.state != QueueState::Closed
             && context.current_hold().is_none()
             && !context.can_choose_seats();
-        let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket))?;
+        let ticket = context.standing.queued_ticket()?;
         return waits.then(|| waiting_path(ticket, id));
     }
     // The page of the only date says whether it was cancelled, or its sale has ended.
     if let Some([only]) = context.status.tour_listing().map(|listing| &listing.dates[..])
         && only.state == ShowtimeState::Active
         && context.status.have_all_dates_ended()
-        && !context.standing.ticket.as_ref().is_some_and(is_in_queue)
+        && context.standing.queued_ticket().is_none()
     {
         return Some(path_of(only.showtime));
     }
@@ -62,7 +61,7 @@ pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
         (Some(_), [only]) => Some(path_of(only.showtime)),
         (Some(_), _) => None,
         // A waitlist offer or an access code gives a hold without a turn.
-        (None, _) if context.standing.ticket.as_ref().is_some_and(is_in_queue) => None,
+        (None, _) if context.standing.queued_ticket().is_some() => None,
         (None, _) => context.current_hold().map(|hold| path_of(hold.showtime)),
     }
 }
@@ -74,7 +73,7 @@ pub(super) async fn remaining_turn(visit: &mut Visit, date: &Arc<Showtime>) -> O
     let status = date.status().await.ok()?;
     let index_min = visit.index_min(date.group());
     let buyer = visit.app.queue.get_buyer_state(caller, date, &status, index_min).await.ok()?;
-    let ticket = buyer.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping)?;
+    let ticket = buyer.admitted_ticket()?;
     let turn = RemainingTurn {
         round: ticket.showtime.to_string(),
         left: ticket.session_expires_at.map_or(0, |at| secs_until(at, visit.app.ctx.clock.now())),

@@ -1,8 +1,10 @@
 //! A showtime's waitlist page: the form for joining, or the visitor's entry. An offer is shown at checkout.
 
+use super::buyer_status::{bought, order_to_pay};
+use super::orders::order_path;
 use super::saved_links::SavedLinks;
 use super::waitlist_access::{offer_ended_path_of, waitlist_path_of};
-use crate::cache::Showtime;
+use crate::cache::{Showtime, Status};
 use crate::common::error::out_of_bounds;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -13,7 +15,7 @@ use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{load_event, path_of, pay_path_of};
 use crate::pages::shared::tour::is_ahead;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{ContactMethods, WaitlistRequest};
+use crate::services::{BuyerStage, ContactMethods, WaitlistRequest, offer_len_max};
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
@@ -27,6 +29,7 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query
     let message = match query.text("done") {
         Some("left") => Some(WaitlistState::Left),
         Some("ended") => Some(WaitlistState::OfferEnded),
+        Some("bought") => Some(WaitlistState::OfferBought),
         _ => None,
     };
     let forms = Forms {
@@ -73,9 +76,10 @@ pub(crate) async fn join(
     forms.values.extend(form.suggested_email().map(|meant| ("meant".to_owned(), meant)));
     let error = match (problem.code(), problem.field()) {
         (Code::SeatsFit, _) => Some(("seats", "available")),
-        (Code::AlreadyExists | Code::HasPlace, _) => Some(("entry", "exists")),
+        (Code::AlreadyExists | Code::HasPlace, _) => Some(("entry", "has-place")),
         (_, Some("email")) => Some(("email", "own-email")),
         (_, Some("phone")) => Some(("phone", "mobile")),
+        (_, Some("quantity")) if request.quantity > 1 => Some(("quantity", "waitlist-too-many")),
         (_, Some("quantity")) => Some(("quantity", "number")),
         _ => None,
     };
@@ -120,18 +124,29 @@ async fn render_page(
     if showtime.terms().cancellation.is_some() {
         return visit.redirect(&path_of(id), None, None);
     }
-    let found = match visit.caller {
-        Some(caller) => with_retry(|| app.queue.find_waitlist_entry(caller, id)).await?,
-        None => None,
+    let (buyer, index) = match visit.caller {
+        Some(caller) => with_retry(|| app.queue.get_latest_buyer_state(caller, &showtime, &status)).await?,
+        None => Default::default(),
     };
+    if let BuyerStage::Offered(_) = buyer.stage(&status) {
+        return visit.redirect(&pay_path_of(id), Some((id.group(), index)), None);
+    }
+    let entry = buyer.entry.as_deref().filter(|entry| entry.view.hold.is_none());
+    if entry.is_none()
+        && problem.is_none()
+        && let Some(order) = order_to_pay(&app, &buyer, &status).await
+    {
+        return visit.redirect(&order_path(order), Some((id.group(), index)), None);
+    }
+    if buyer.unpaid_order().is_some() {
+        visit.track_queue(id, true);
+    }
+    visit.frame.bought = bought(&buyer);
     let has_explanation = message.is_some() || !forms.wrong.is_empty();
-    let page = match (found, message) {
-        (Some(found), _) if found.entry.view.hold.is_some() => {
-            return visit.redirect(&pay_path_of(id), Some((id.group(), found.index)), None);
-        }
-        (Some(found), _) => entry_page(&found.entry, &showtime, &status.view, &mut forms),
+    let page = match (entry, message) {
+        (Some(entry), _) => entry_page(entry, &showtime, &status.view, &mut forms),
         (None, Some(message)) => message,
-        (None, None) => join_page(&visit, id, &status.view).await?,
+        (None, None) => join_page(&visit, &showtime, &status).await?,
     };
     let has_later_round = status.tour().is_some_and(|tour| tour.rounds.iter().any(is_ahead));
     let page = if page == WaitlistState::NotYet && has_later_round { WaitlistState::AfterRounds } else { page };
@@ -144,18 +159,20 @@ async fn render_page(
 }
 
 /// The form for joining, or the reason why nobody can join.
-async fn join_page(visit: &Visit, id: ShowtimeId, status: &ShowtimeView) -> Result<WaitlistState, Problem> {
-    if !status.sale.waitlist || status.state == QueueState::Closed {
+async fn join_page(visit: &Visit, showtime: &Showtime, status: &Status) -> Result<WaitlistState, Problem> {
+    let sale = &status.view.sale;
+    if !sale.waitlist || status.view.state == QueueState::Closed {
         return Ok(WaitlistState::Closed);
     }
-    let waitlist = with_retry(|| visit.app.queue.waitlist_availability(id)).await?;
+    let waitlist = with_retry(|| visit.app.queue.waitlist_availability(showtime.id())).await?;
     if !waitlist.is_accepting {
         return Ok(WaitlistState::NotYet);
     }
     Ok(WaitlistState::Join {
-        prices: current_prices(&visit.app.ctx.cache.showtime(id).await?.status().await?),
-        quantity_max: status.sale.seats_per_hold_max.min(status.sale.seats_per_buyer_max),
-        offer_seconds: waitlist.terms.offer_ttl.max(status.sale.hold_ttl).0 / 1_000,
+        prices: current_prices(status),
+        quantity_max: offer_len_max(&showtime.layout.map, None, false)
+            .clamp(1, sale.seats_per_hold_max.min(sale.seats_per_buyer_max).max(1)),
+        offer_seconds: waitlist.terms.offer_ttl.max(sale.hold_ttl).0 / 1_000,
     })
 }
 

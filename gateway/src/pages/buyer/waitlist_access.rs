@@ -5,15 +5,13 @@ use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::{available_count, load_event, path_of};
-use crate::pages::shared::view_models::moment;
+use crate::pages::shared::showtime_context::{available_count, path_of};
 use crate::pages::shared::visit::Visit;
 use crate::tokens::{Caller, PlaceGrant};
 use futures::FutureExt;
 use std::time::Duration;
 use vestibule_engine::{ShowtimeId, ShowtimeView, TicketId, TicketNumber};
 use vestibule_notifications::OfferLink;
-use vestibule_web::views::WaitlistPlace;
 
 /// After this timeout a page omits the invitation.
 const TIMEOUT: Duration = Duration::from_millis(500);
@@ -28,23 +26,6 @@ pub(super) fn offer_ended_path_of(id: ShowtimeId) -> String {
 }
 
 impl Visit {
-    /// The visitor's position on a waitlist, and the end of their offer.
-    pub(super) async fn waitlist_place(&self, id: ShowtimeId) -> Option<WaitlistPlace> {
-        let app = &self.app;
-        let caller = self.caller?;
-        let read = tokio::time::timeout(TIMEOUT, app.queue.find_waitlist_entry(caller, id).boxed());
-        let Ok(Ok(Some(found))) = read.await else { return None };
-        let mut until = None;
-        if let Some(hold) = found.entry.view.hold
-            && let Ok(offer) = app.checkout.get_hold(caller, hold).boxed().await
-        {
-            let event = load_event(app, &found.showtime).await;
-            until =
-                Some(moment(offer.hold.expires_at, event.as_deref().and_then(|it| it.zone(found.showtime.info.venue))));
-        }
-        Some(WaitlistPlace { position: found.entry.view.ahead.unwrap_or_default() + 1, offer_ends_at: until })
-    }
-
     /// Whether to invite the visitor to the waitlist. While seats are available, only a visitor who is choosing
     /// seats is invited, unless the organiser has opened the waitlist early.
     pub(super) async fn invites_to_waitlist(&self, id: ShowtimeId, status: &ShowtimeView, is_choosing: bool) -> bool {

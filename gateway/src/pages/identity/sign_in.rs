@@ -139,7 +139,9 @@ pub(crate) async fn sign_out(visit: &mut Visit, headers: &HeaderMap) -> Result<(
 
 /// Clears the signed-in user's cookies and browser storage.
 pub(super) fn clear_browser_data(visit: &mut Visit, headers: &HeaderMap) -> Result<(), Problem> {
-    account_cookies::signed_out(&visit.app)?.into_iter().for_each(|cookie| visit.add_cookie(cookie));
+    for cookie in account_cookies::signed_out(&visit.app, &visit.shared_sales())? {
+        visit.add_cookie(cookie);
+    }
     clear_browser_storage(visit, headers)
 }
 

@@ -1,16 +1,11 @@
 //! The position of a ticket in its queue.
 
 use crate::cache::Status;
-use vestibule_engine::{CLOSELY_COUNTED_MAX, Method, Millis, QueueState, TicketState, TicketView, Timestamp};
+use vestibule_engine::{CLOSELY_COUNTED_MAX, Method, Millis, QueueState, TicketView, Timestamp};
 use vestibule_web::views::Place;
 
 /// How long buyers are told that a sale which was closed manually may reopen.
 const REOPENS_WITHIN: Millis = Millis(60 * 60_000);
-
-/// Whether a ticket is waiting or has just been called.
-pub(crate) fn is_in_queue(ticket: &TicketView) -> bool {
-    matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting | TicketState::Called)
-}
 
 /// A ticket's queue position, with the queue's progress from the latest status.
 pub(crate) fn queue_position(ticket: &TicketView, status: &Status) -> Option<Place> {

@@ -3,39 +3,26 @@
 //! A cookie lists the visitor's queues, so visitors who are in none cause no work. The banner uses the same cache as
 //! the queue page.
 
-use super::position::{is_in_queue, is_recently_closed, queue_position};
+use super::position::{is_recently_closed, queue_position};
 use super::showtime_context::{self, load_event};
 use super::view_models::{moment, money, secs_until, show};
 use crate::cache::Status;
 use crate::http::problem::Problem;
 use crate::http::session::Session;
-use crate::services::{AppState, BuyerState, ticket_id};
+use crate::services::{AppState, BuyerStage, BuyerState, ticket_id};
 use futures::future::join_all;
 use std::time::Duration;
-use vestibule_engine::{GroupId, OrderState, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp};
+use vestibule_engine::{GroupId, OrderView, QueueState, ShowtimeId, TicketState, Timestamp};
 use vestibule_web::views::{Show, Turn, UnpaidOrder};
 
 /// Timeout for reading a queue's status for the banner.
 const TIMEOUT: Duration = Duration::from_millis(500);
 
-/// Whether the visitor is still waiting, choosing seats, checking out or paying.
-pub(crate) fn is_in_progress(standing: &BuyerState) -> bool {
-    standing.ticket.as_ref().is_some_and(has_turn) || !standing.holds.is_empty()
-}
-
 /// Whether the visitor has a place in a closed queue that may reopen.
 pub(crate) fn keeps_place(standing: &BuyerState, status: &Status, now: Timestamp) -> bool {
-    standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Closed || has_turn(ticket))
-        && is_recently_closed(status, now)
-}
-
-fn has_turn(ticket: &TicketView) -> bool {
-    is_in_queue(ticket) || ticket.state == TicketState::Shopping
-}
-
-/// The visitor's unpaid order with the earliest deadline.
-pub(crate) fn next_unpaid_order(standing: &BuyerState) -> Option<&OrderView> {
-    standing.orders.iter().filter(|order| order.state == OrderState::PendingPayment).min_by_key(|order| order.pay_by)
+    let has_turn = standing.queued_ticket().is_some() || standing.admitted_ticket().is_some();
+    let was_closed_out = standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Closed);
+    (has_turn || was_closed_out) && is_recently_closed(status, now)
 }
 
 pub(crate) fn unpaid_order_view(order: &OrderView, show: &Show, now: Timestamp) -> UnpaidOrder {
@@ -82,34 +69,30 @@ async fn load_queue_status(
     let standing = app.queue.get_buyer_state(caller, &showtime, &status, index_min).await?;
     let show = show(&showtime, load_event(app, &showtime).await.as_deref());
     let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, app.ctx.clock.now()));
-    if let Some(hold) = standing.holds.iter().rfind(|hold| hold.order.is_none()) {
-        return Ok(Some(Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));
-    }
-    // Entrants of a ballot get emails instead, and have days.
-    let has_turns = status.has_live_turns() && status.ballot().is_none();
-    let ticket = if has_turns { standing.ticket.as_ref() } else { None };
-    // A buyer who is waiting for a bank transfer may have joined the queue again, which is more urgent.
-    let has_new_turn = |order: &OrderView| ticket.is_some_and(|it| has_turn(it) && order.ticket != Some(it.number));
-    if let Some(order) = next_unpaid_order(&standing).filter(|order| !has_new_turn(order)) {
-        let order = unpaid_order_view(order, &show, app.ctx.clock.now());
-        return Ok(Some(Turn::Unpaid { show, order }));
-    }
-    if keeps_place(&standing, &status, app.ctx.clock.now()) {
-        return Ok(Some(Turn::Closed { show }));
-    }
-    let Some(ticket) = ticket else { return Ok(None) };
-    Ok(match (ticket.state, queue_position(ticket, &status)) {
-        (TicketState::Waiting, Some(place)) => {
-            let paused = status.view.state == QueueState::Paused;
-            let full = showtime_context::available_count(&status.view) == 0;
-            Some(Turn::Waiting { show, place, paused, full })
+    Ok(match standing.stage(&status) {
+        BuyerStage::Offered(hold) | BuyerStage::Basket(hold) => {
+            Some(Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) })
         }
-        (TicketState::Prequeue | TicketState::Waiting, _) => Some(Turn::Before { show }),
-        (TicketState::Called, _) => {
+        BuyerStage::Paying(order) => {
+            let order = unpaid_order_view(order, &show, app.ctx.clock.now());
+            Some(Turn::Unpaid { show, order })
+        }
+        _ if keeps_place(&standing, &status, app.ctx.clock.now()) => Some(Turn::Closed { show }),
+        BuyerStage::Queued(ticket) => match queue_position(ticket, &status) {
+            Some(place) if ticket.state == TicketState::Waiting => {
+                let paused = status.view.state == QueueState::Paused;
+                let full = showtime_context::available_count(&status.view) == 0;
+                Some(Turn::Waiting { show, place, paused, full })
+            }
+            _ => Some(Turn::Before { show }),
+        },
+        BuyerStage::Called(ticket) => {
             Some(Turn::Called { show, ticket: ticket_id(ticket).to_string(), left: left(ticket.claim_by) })
         }
-        (TicketState::Shopping, _) => Some(Turn::Inside { show, holds: false, left: left(ticket.session_expires_at) }),
-        (TicketState::Expired, _) => Some(Turn::Missed { show }),
-        (TicketState::Done | TicketState::Left | TicketState::Closed, _) => None,
+        BuyerStage::Choosing(ticket) => {
+            Some(Turn::Inside { show, holds: false, left: left(ticket.session_expires_at) })
+        }
+        BuyerStage::Missed => Some(Turn::Missed { show }),
+        BuyerStage::Waitlisted(_) | BuyerStage::Ticketed | BuyerStage::Outside => None,
     })
 }

@@ -4,9 +4,7 @@ use super::view_models;
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::services::{AppState, BuyerState, Channel};
 use std::sync::Arc;
-use vestibule_engine::{
-    HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, TicketState, Timestamp, WaitlistEntry,
-};
+use vestibule_engine::{HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, Timestamp, WaitlistEntry};
 use vestibule_web::views::{Moment, Notice, Show};
 
 /// A showtime and the visitor's state in it, loaded for one request.
@@ -33,19 +31,18 @@ impl ShowtimeContext {
 
     /// The hold that was not ordered yet. A waitlist offer takes precedence.
     pub(crate) fn current_hold(&self) -> Option<&HoldView> {
-        self.offer().map(|(_, hold)| hold).or_else(|| self.standing.holds.iter().rfind(|hold| hold.order.is_none()))
+        self.standing.basket()
     }
 
     /// The visitor's waitlist entry with its hold, if the entry has an offer.
     pub(crate) fn offer(&self) -> Option<(&WaitlistEntry, &HoldView)> {
-        let entry = self.standing.entry.as_deref()?;
-        Some((entry, self.standing.holds.iter().find(|hold| Some(hold.hold) == entry.view.hold)?))
+        self.standing.offer()
     }
 
     /// Whether the visitor's round has ended during their turn, while this date is still on sale.
     fn has_turn_in_ended_round(&self) -> bool {
         let is_on_sale = self.status.tour_dates().any(|(date, _)| date.showtime == self.showtime.id());
-        let turn = self.standing.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping);
+        let turn = self.standing.admitted_ticket();
         is_on_sale && turn.is_some_and(|ticket| self.status.is_superseded(ticket.showtime))
     }
 
@@ -67,9 +64,7 @@ impl ShowtimeContext {
     pub(crate) fn can_choose_seats(&self) -> bool {
         let is_admitted = match self.status.view.method() {
             Method::Passthrough => true,
-            Method::Draw | Method::Fifo | Method::Reject => {
-                self.standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping)
-            }
+            Method::Draw | Method::Fifo | Method::Reject => self.standing.admitted_ticket().is_some(),
         };
         self.accepts_holds() && (is_admitted || self.bypasses_queue) && !self.is_sold_out()
     }

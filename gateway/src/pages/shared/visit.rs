@@ -35,6 +35,9 @@ const CONFIRMATION_SECS: u64 = 60;
 /// Lifetime of the cookie that records a payment with an unknown outcome: 7 days. No order waits longer for its
 /// payment.
 const UNKNOWN_PAYMENT_TTL_SECS: u64 = 7 * 24 * 60 * 60;
+/// The `sales` cookie lists this many showtimes, the newest first, for 400 days.
+const PAST_SALES_MAX: usize = 16;
+const PAST_SALES_TTL_SECS: u64 = 400 * 24 * 60 * 60;
 /// Base delay before an unavailable page reloads. The delay grows when many visitors are affected.
 const RETRY_SECS: u32 = 5;
 
@@ -73,6 +76,8 @@ pub(crate) struct Visit {
     /// The browser's queues, and whether their cookie needs updating.
     queues: JoinedQueues,
     have_queues_changed: bool,
+    /// The `sales` cookie: showtimes in which this browser had a place or an order. Few pages need it parsed.
+    past_sales: String,
     /// The showtime in the `Referer` header. Used only to link back.
     referring_showtime: Option<ShowtimeId>,
     is_refresh_disabled: bool,
@@ -161,8 +166,11 @@ impl FromRequestParts<Arc<AppState>> for Visit {
         if let Some(language) = language::from_query(query) {
             cookies.push(session::set_cookie("lang", language.code(), language::COOKIE_TTL_SECS, &site)?);
         }
-        let [seen, confirmation, unsure, passed_gate, joined] =
-            session::find_cookies(&parts.headers, ["seen", "said", "unsure", "passed", join_receipt::COOKIE], &site);
+        let [seen, confirmation, unsure, passed_gate, joined, past_sales] = session::find_cookies(
+            &parts.headers,
+            ["seen", "said", "unsure", "passed", join_receipt::COOKIE, "sales"],
+            &site,
+        );
         if let Some(joined) = joined.filter(|_| caller.is_some()) {
             join_receipt::accept(app, joined).await;
         }
@@ -197,6 +205,7 @@ impl FromRequestParts<Arc<AppState>> for Visit {
             session,
             queues,
             have_queues_changed,
+            past_sales: past_sales.unwrap_or_default().to_owned(),
             referring_showtime: referring_showtime(&parts.headers),
             is_refresh_disabled: language::pairs(query).any(|(name, _)| name == "still"),
             takes_gzip: accepts_gzip(&parts.headers),
@@ -229,8 +238,40 @@ impl Visit {
     /// Resolves the visitor's identity for a showtime that cannot be derived from the path, such as that of an ended
     /// hold.
     pub(crate) async fn resolve_caller_for(&mut self, showtime: ShowtimeId) -> Result<(), Problem> {
-        self.caller = self.session.caller_in(&self.app, showtime).await?.or(self.caller);
+        self.caller = self.caller_in(showtime).await?;
         Ok(())
+    }
+
+    /// The visitor's identity in a showtime, which a link from another device may have given them.
+    pub(crate) async fn caller_in(&self, showtime: ShowtimeId) -> Result<Option<Caller>, Problem> {
+        Ok(self.session.caller_in(&self.app, showtime).await?.or(self.caller))
+    }
+
+    /// The showtimes for which this browser has used a link from another device or from an offer.
+    pub(crate) fn shared_sales(&self) -> Vec<ShowtimeId> {
+        self.session.place_showtimes().collect()
+    }
+
+    fn past_sales(&self) -> impl Iterator<Item = ShowtimeId> {
+        self.past_sales.split('.').take(PAST_SALES_MAX).filter_map(|id| id.parse().ok())
+    }
+
+    /// Whether the cookies suggest that the visitor has something in this showtime. Lists of showtimes read the
+    /// visitor's state only then.
+    pub(crate) fn knows_sale(&self, showtime: ShowtimeId) -> bool {
+        self.queues.showtimes.contains(&showtime)
+            || self.session.place_showtimes().chain(self.past_sales()).any(|id| id == showtime)
+    }
+
+    /// Makes [`Self::knows_sale`] true from now on.
+    pub(crate) fn remember_sale(&mut self, showtime: ShowtimeId) {
+        if self.past_sales().any(|id| id == showtime) {
+            return;
+        }
+        let all = std::iter::once(showtime).chain(self.past_sales()).take(PAST_SALES_MAX);
+        self.past_sales = all.map(|id| id.to_string()).collect::<Vec<_>>().join(".");
+        // Ids are always valid in a cookie.
+        self.cookies.extend(session::set_cookie("sales", &self.past_sales, PAST_SALES_TTL_SECS, &self.app.ctx.site()));
     }
 
     /// Adds this showtime to the queue banner on other pages, or removes it.
@@ -240,6 +281,10 @@ impl Visit {
             tracked.retain(|other| *other != showtime);
             tracked.splice(..0, is_in.then_some(showtime));
             self.have_queues_changed = true;
+            if !is_in {
+                // The turn may have ended in a purchase on another device.
+                self.remember_sale(showtime);
+            }
         }
     }
 

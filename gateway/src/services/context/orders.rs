@@ -119,8 +119,11 @@ impl Context {
         let user = caller.buyer()?;
         let mut all = BuyerHoldings::default();
         let mut is_complete = true;
-        let groups = stream::iter(1..=self.cache.group_count().await?);
-        let mut answers = groups
+        let groups = match caller.restricted_to() {
+            Some(showtime) => showtime.group().0..=showtime.group().0,
+            None => 1..=self.cache.group_count().await?,
+        };
+        let mut answers = stream::iter(groups)
             .map(|group| self.cluster.read(InGroup(GroupId(group), GetHoldings(user))))
             .buffered(GROUP_CONCURRENCY);
         while let Some(answer) = answers.next().await {

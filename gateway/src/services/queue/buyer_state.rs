@@ -72,6 +72,23 @@ impl QueueService {
         Ok(state)
     }
 
+    /// The caller's state with every change that any device has made, and the log index of that read. It includes an
+    /// entry on a waitlist that is switched off.
+    pub(crate) async fn get_latest_buyer_state(
+        &self,
+        caller: Caller,
+        showtime: &Showtime,
+        status: &Status,
+    ) -> Result<(BuyerState, u64), ServiceError> {
+        if !caller.covers_showtime(showtime.id()) {
+            return Ok((BuyerState::default(), 0));
+        }
+        let query = GetWaitlistEntryOf { showtime: showtime.id(), user: entry_owner(caller) };
+        let (entry, position) = self.ctx.cluster.ask_with_position(query, Consistency::Linearizable).await?;
+        let state = self.get_buyer_state(caller, showtime, status, position.index).await?;
+        Ok((BuyerState { entry, ..Arc::unwrap_or_clone(state) }, position.index))
+    }
+
     /// Caches the state of a buyer who has only just joined, unless this gateway knows of something later.
     pub(crate) fn cache_new_buyer(&self, JoinReceipt { ticket, index, at }: JoinReceipt) {
         let id = TicketId { showtime: ticket.showtime, number: ticket.number };

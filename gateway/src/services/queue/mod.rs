@@ -3,6 +3,7 @@
 pub(super) mod access_codes;
 pub(super) mod admission;
 pub(super) mod beacons;
+pub(super) mod buyer_stage;
 mod buyer_state;
 pub(super) mod code_list;
 pub(super) mod draw;

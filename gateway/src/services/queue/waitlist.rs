@@ -3,7 +3,7 @@
 use super::queue_contacts::ContactMethods;
 use super::service::QueueService;
 use crate::cache::Showtime;
-use crate::common::error::ServiceError;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Grant};
@@ -11,8 +11,9 @@ use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Denial, EnterWaitlist, GetHoldings, GetWaitlistEntry, GetWaitlistEntryOf, InGroup, JoinWaitlist, LeaveWaitlist,
-    Millis, OfferId, OrderId, OrderState, Outcome, Refusal, RequestId, ShardCommand, ShowtimeId, UserId, WaitlistEntry,
+    CategoryId, Denial, EnterWaitlist, GetHoldings, GetWaitlistEntry, GetWaitlistEntryOf, InGroup, JoinWaitlist,
+    LeaveWaitlist, Millis, OfferId, OrderState, OrderView, Outcome, Refusal, RequestId, SeatMap, ShardCommand,
+    ShowtimeId, UserId, WaitlistEntry,
 };
 use vestibule_notifications::OfferLink;
 use vestibule_web::Language;
@@ -35,13 +36,22 @@ pub(crate) struct WaitlistRequest<'a> {
 pub(crate) struct EntryWithShowtime {
     pub(crate) entry: WaitlistEntry,
     pub(crate) showtime: Arc<Showtime>,
-    /// The log index at which the entry was read.
-    pub(crate) index: u64,
 }
 
 /// The user id under which the engine finds the caller's entry, including one made as a guest before signing in.
 pub(super) fn entry_owner(caller: Caller) -> UserId {
     caller.session().map_or(caller.user, |(account, _)| account)
+}
+
+/// The most places that one offer could have if the venue were empty. An offer has either seats, which are `together`
+/// only within a row, or places in one standing area.
+pub(crate) fn offer_len_max(map: &SeatMap, category: Option<&str>, together: bool) -> u32 {
+    let is_wanted = |id: CategoryId| category.is_none_or(|name| map.categories[usize::from(id.0)].name == name);
+    let rows = map.sections.iter().flat_map(|section| &section.rows);
+    let row_lens = rows.map(|row| row.seats.iter().filter(|it| !it.is_removed() && is_wanted(it.category)).count());
+    let seats = if together { row_lens.max().unwrap_or(0) } else { row_lens.sum() };
+    let areas = map.areas.iter().filter(|area| is_wanted(area.category)).map(|area| area.capacity);
+    areas.fold(u32::try_from(seats).unwrap_or(u32::MAX), u32::max)
 }
 
 impl QueueService {
@@ -59,6 +69,12 @@ impl QueueService {
         }
         let contact = request.contact.parse(request.language)?;
         let showtime = self.ctx.cache.showtime(id).await?;
+        let quantity_max = offer_len_max(&showtime.layout.map, request.category, request.together);
+        // The engine refuses an unknown category.
+        if quantity_max > 0 && request.quantity > quantity_max {
+            let reason = format!("the venue can offer at most {quantity_max} for this category and seating");
+            return Err(out_of_bounds("quantity", reason));
+        }
         self.require_relayed(id.group(), request.contact).await?;
         // A sale that was created with its waitlist switched on has no settings yet.
         if showtime.status().await?.view.sale.waitlist {
@@ -91,8 +107,8 @@ impl QueueService {
             return Ok(None);
         }
         let query = GetWaitlistEntryOf { showtime: id, user: entry_owner(caller) };
-        let (found, position) = self.ctx.cluster.ask_with_position(query, Consistency::Linearizable).await?;
-        Ok(found.map(|entry| EntryWithShowtime { entry: *entry, showtime, index: position.index }))
+        let found = self.ctx.cluster.ask(query, Consistency::Linearizable).await?;
+        Ok(found.map(|entry| EntryWithShowtime { entry: *entry, showtime }))
     }
 
     /// The caller's entry with this id.
@@ -139,22 +155,17 @@ impl QueueService {
         if let Some(caller) = self.open_offer_link(link).await? {
             return Ok(Some(caller));
         }
-        let orders = self.ctx.cluster.read(InGroup(link.hold.group(), GetHoldings(link.user))).await?.orders;
+        let order = self.order_of_offer(link).await?;
         let now = self.ctx.clock.now();
-        let is_ordered = orders.iter().any(|it| {
-            it.hold == link.hold && (it.state == OrderState::PendingPayment || now < it.placed_at + RESUBMISSION_WINDOW)
-        });
+        let is_ordered =
+            order.is_some_and(|it| it.state == OrderState::PendingPayment || now < it.placed_at + RESUBMISSION_WINDOW);
         Ok(is_ordered.then(|| self.link_caller(link.user, link.showtime, 0)))
     }
 
-    /// The order of an offer, while it awaits its payment, and its buyer.
-    pub(crate) async fn unpaid_order_of_offer(
-        &self,
-        link: OfferLink,
-    ) -> Result<Option<(OrderId, Caller)>, ServiceError> {
+    /// The order that was made from an offer, in any state.
+    pub(crate) async fn order_of_offer(&self, link: OfferLink) -> Result<Option<OrderView>, ServiceError> {
         let orders = self.ctx.cluster.read(InGroup(link.hold.group(), GetHoldings(link.user))).await?.orders;
-        let unpaid = orders.iter().find(|it| it.hold == link.hold && it.state == OrderState::PendingPayment);
-        Ok(unpaid.map(|it| (it.order, self.link_caller(link.user, link.showtime, 0))))
+        Ok(orders.into_iter().find(|order| order.hold == link.hold))
     }
 
     /// The buyer whose emailed link was verified, limited to the link's showtime.

@@ -259,9 +259,22 @@ async fn searching_for_a_category_finds_its_events() {
         patch.json(json!({"title": title, "category": category})).send().await.expect(StatusCode::OK);
     }
     let mut visitor = Browser::new(&world);
-    for (text, wanted) in [("concert", [true, true, false]), ("Konzerte", [true, false, false])] {
+    for (text, wanted) in [
+        ("concert", [true, true, false]),
+        ("Konzerte", [true, false, false]),
+        ("concert+tide", [true, false, false]),
+        ("last+concert", [false, true, false]),
+        ("macbeth+theatre", [false, false, true]),
+        ("concerts+in+London", [true, false, false]),
+        ("concerts+Vienna", [false, false, false]),
+        ("concerts&category=concert", [true, false, false]),
+    ] {
         let page = visitor.open(&format!("/?q={text}")).await;
         assert_eq!(["Low Tide", "The Last Concert", "Macbeth"].map(|title| page.contains(title)), wanted, "{text}");
+    }
+    let page = visitor.open("/?q=low+tide&category=theatre&from=2026-11-01").await;
+    for href in ["/?q=low+tide&amp;from=2026-11-01", "/?category=concert&amp;q=low+tide&amp;from=2026-11-01"] {
+        assert!(page.contains(&format!("href=\"{href}\"")), "{href}: {}", page.html);
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod access_codes;
 mod arrivals;
+mod buyer_stage;
 mod code_import;
 mod draws;
 mod entry;

@@ -27,7 +27,7 @@ pub(crate) async fn advance_in_steps(world: &World, secs: u64) {
     }
 }
 
-async fn buy(browser: &mut Browser<'_>, path: &str) {
+pub(super) async fn buy(browser: &mut Browser<'_>, path: &str) {
     browser.open(path).await;
     browser.submit(&format!("{path}/hold"), &[("quantity", "1")]).await;
     let order = format!("/holds/{}/order", browser.open(&format!("{path}?pay=1")).await.hold());

@@ -1,5 +1,6 @@
 //! The waitlist, from joining to the purchase of an offer, through the API, the pages and the relay.
 
+use super::buyer_stage::stage;
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{Receiver, RelayFixture, assert_contains_all, link_in};
 use crate::support::shop::{HOUR, ORGANISATION, Order, SECOND, text};
@@ -82,8 +83,60 @@ async fn offer_is_bought_from_its_email_on_another_device() {
     assert_eq!(lost_response.path, phone.path);
     assert!(!phone.cookies.contains_key("__Host-session"), "the link gives access to one showtime only");
 
-    assert!(Browser::new(world).open(link).await.contains("This offer is no longer available"));
+    let order = phone.path.clone();
+    for browser in [&mut phone, &mut laptop] {
+        assert_eq!(browser.open("/tickets").await.link("/orders/"), order);
+        assert!(browser.open(&form).await.contains("You have 2 tickets for this date"), "{}", browser.page.html);
+        browser.open(link).await.expect(200, "paid");
+    }
+    let mut stranger = Browser::new(world);
+    assert_contains_all(&stranger.open(link).await.html, &["You’ve bought these tickets", "/tickets/find"]);
+    assert_eq!(stranger.open(&order).await.status, 404);
     assert_eq!(Browser::new(world).open(&link.replace("/offer/A", "/offer/B")).await.status, 404);
+}
+
+#[tokio::test(start_paused = true)]
+async fn pages_follow_an_offer_to_its_unpaid_order() {
+    let fixture = RelayFixture::open().await;
+    let order = sell_stalls(&fixture).await;
+    let page = format!("/showtimes/{}", fixture.showtime);
+    let event = format!("/events/{}", text(&fixture.read(&page).await["eventId"]));
+    let form = format!("{page}/waitlist");
+    let mut buyer = Browser::new(&fixture.world);
+    buyer.open(&form).await;
+    buyer.submit(&form, &[("quantity", "1"), ("category", "Stalls"), ("email", BOB)]).await;
+    for path in [&event, "/tickets"] {
+        assert_eq!(stage(buyer.open(path).await), Some("waitlisted"), "{path}");
+    }
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
+    offer_to(&fixture, BOB).await;
+    for path in [&event, "/tickets"] {
+        assert_eq!(stage(buyer.open(path).await), Some("offered"), "{path}");
+    }
+    let action = format!("/holds/{}/order", buyer.open(&form).await.hold());
+    buyer.submit(&action, &[("name", "Bob"), ("email", BOB), ("card", "tok_declined")]).await.expect(200, "to_pay");
+    for path in [&form, &page] {
+        buyer.open(path).await.expect(200, "to_pay");
+    }
+    assert_eq!(stage(buyer.open(&event).await), Some("paying"));
+    assert!(!buyer.page.contains("Join the waiting list"), "{}", buyer.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn request_that_the_venue_can_never_meet_is_refused() {
+    let fixture = RelayFixture::without_relay().await;
+    let world = &fixture.world;
+    sell_stalls(&fixture).await;
+    let form = format!("/showtimes/{}/waitlist", fixture.showtime);
+    // The circle has four seats.
+    for together in [true, false] {
+        let request = json!({"quantity": 5, "category": "Circle", "together": together});
+        world.api(&world.guest().await, &format!("POST {form}"), request).await.expect_problem(422, "out_of_bounds");
+    }
+    let mut buyer = Browser::new(world);
+    buyer.open(&form).await;
+    let page = buyer.submit(&form, &[("quantity", "5"), ("category", "Circle")]).await;
+    assert!(page.status == 422 && page.contains("Choose fewer tickets"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -138,7 +191,7 @@ async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
     world.ok(&admission, &format!("POST /showtimes/{showtime}/holds"), circle).await;
     world.ok(&world.guest().await, &format!("POST /showtimes/{showtime}/queue/entries"), Null).await;
 
-    let request = json!({"quantity": 6, "category": "Circle"});
+    let request = json!({"quantity": 4, "category": "Circle"});
     world.api(&guest, &format!("POST {path}"), request.clone()).await.expect_problem(409, "waitlist_not_open");
     assert_contains_all(&Browser::new(world).open(&path).await.html, &["isn’t open yet"]);
     world.api(&staff, &format!("PATCH {path}"), json!({"offerSeconds": 0})).await.expect_problem(422, "out_of_bounds");
@@ -146,7 +199,7 @@ async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
     assert_eq!([&settings["offerSeconds"], &settings["accepting"]], [&json!(43_200), &json!(true)]);
     assert!(Browser::new(world).open(&format!("/showtimes/{showtime}")).await.contains("Join the waiting list"));
 
-    let with_email = json!({"quantity": 6, "category": "Circle", "email": BOB});
+    let with_email = json!({"quantity": 4, "category": "Circle", "email": BOB});
     world.api(&guest, &format!("POST {path}"), with_email).await.expect_problem(409, "not_relayed");
     assert_eq!(world.ok(&guest, &format!("POST {path}"), request).await["position"], 1);
 }
@@ -293,7 +346,7 @@ async fn waiting_buyer_sees_the_entry_the_offer_and_the_unpaid_order() {
     laptop.open(&form).await;
     assert!(laptop.submit(&form, &request("bob@gmial.com")).await.contains("bob@gmail.com"));
     laptop.submit(&form, &request(BOB)).await;
-    assert_contains_all(&laptop.open("/tickets").await.html, &["Number 1 on the waiting list"]);
+    assert_contains_all(&laptop.open("/tickets").await.html, &["number 1 on the waiting list"]);
     fixture.settle().await;
     assert!(fixture.mailbox.all().iter().any(|(_, it)| it.to == BOB && it.subject.contains("on the waiting list")));
 

@@ -1,5 +1,9 @@
 // Sound and vibration. An admission, an exit and a refusal can be told apart without looking.
 
+import { resumeSound } from "../sound.js";
+
+export { unlockSound } from "../sound.js";
+
 /** @type {Record<"yes" | "left" | "no", {buzz: number[], type: OscillatorType, hertz: number[], seconds: number}>} */
 const SIGNALS = {
   yes: { buzz: [60], type: "sine", hertz: [1320], seconds: 0.12 },
@@ -7,23 +11,12 @@ const SIGNALS = {
   no: { buzz: [500], type: "square", hertz: [220, 220], seconds: 0.2 },
 };
 
-/** @type {AudioContext | undefined} */
-let audio;
-
-/** Browsers allow sound only after a user's gesture, so call this from one. */
-export function unlockSound() {
-  // An iPhone cannot vibrate for a page, and its silent mode mutes every other type of sound.
-  const { audioSession } = /** @type {{audioSession?: {type: string}}} */ (navigator);
-  if (audioSession) audioSession.type = "playback";
-  audio ??= new AudioContext();
-  audio.resume().catch(() => {});
-}
-
 /** @param {keyof typeof SIGNALS} kind @param {boolean} withSound */
 export function signal(kind, withSound) {
   const { buzz, type, hertz, seconds } = SIGNALS[kind];
   navigator.vibrate?.(buzz);
-  if (!withSound || !audio) return;
+  const audio = withSound && resumeSound();
+  if (!audio) return;
   for (const [index, frequency] of hertz.entries()) {
     const [tone, start] = [new OscillatorNode(audio, { type, frequency }), audio.currentTime + index * seconds * 1.5];
     tone.connect(new GainNode(audio, { gain: 0.4 })).connect(audio.destination);
