@@ -2,6 +2,7 @@
 
 mod arena;
 mod details;
+mod mailbox;
 mod nodes;
 mod pricing;
 mod room;
@@ -21,6 +22,7 @@ use crate::{node, relay, security};
 use anyhow::Context;
 use details::{BRAND_COLOUR, add_details};
 use futures::FutureExt;
+use mailbox::MailboxSaver;
 use nodes::{Supervisor, node_directory};
 use room::create_room;
 use serde::{Deserialize, Serialize};
@@ -77,6 +79,10 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let has_name = !args.json && args.public_url.given.is_none() && listens.ip() == std::net::Ipv4Addr::LOCALHOST;
     let url = if has_name { format!("http://localhost:{}", listens.port()) } else { format!("http://{listens}") };
     let (mut state, listeners) = bind_nodes(root, &args).await?;
+    let mailbox_saver = match &mailbox {
+        Some(mailbox) if !args.ephemeral => Some(MailboxSaver::start(root, Arc::clone(mailbox))?),
+        _ => None,
+    };
 
     let peers: BTreeMap<u64, String> = state.nodes.iter().map(|(id, address)| (*id, address.to_string())).collect();
     let nodes_at = Nodes { nodes: peers.values().cloned().collect(), security: SecurityArgs::default() };
@@ -158,6 +164,9 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     drop((stop, stop_relay));
     serving.await?;
     relaying.await?;
+    if let Some(saver) = mailbox_saver {
+        tokio::task::spawn_blocking(|| saver.finish()).await?;
+    }
     nodes.shutdown().await?;
     Ok(ExitCode::SUCCESS)
 }

@@ -74,12 +74,20 @@ fn long_demo_keeps_its_state_across_restarts() {
     clean_report(rush.finish());
     let sold_before = sold(&url, &showtime);
     assert!(sold_before > 0);
+    let get = |url: &str, path: &str| Browser::new(url).request(&format!("GET {path}"), "");
+    let pdf = eventually("a ticket is in the mailbox", || {
+        let page = get(&url, "/mailbox");
+        page.split('"').find(|it| it.starts_with("/mailbox/") && it.ends_with(".pdf")).map(str::to_owned)
+    });
     demo.interrupt();
     assert!(demo.wait().success());
 
     let mut demo = Process::start("demo", &args);
     let (url, same, _) = wait_until_ready(&mut demo);
     assert_eq!(same, showtime);
+    let (email, name) = pdf.rsplit_once('/').expect("the path of an attachment");
+    assert!(get(&url, email).contains(name), "the mailbox has kept the email and its tickets");
+    assert!(get(&url, &format!("{email}/html")).contains("src=\"data:image/png"), "and the QR codes");
     assert_eq!(eventually("the seats are shown", || Some(sold(&url, &showtime))), sold_before);
     let rush = Process::start("rush", &["rush", "--url", &url, "--showtime", &showtime, "--buyers", "60", "--json"]);
     clean_report(rush.finish());
@@ -96,9 +104,13 @@ struct Browser {
 }
 
 impl Browser {
-    fn sign_in(url: &str, link: &Value) -> Self {
+    fn new(url: &str) -> Self {
         let address = url.trim_start_matches("http://").parse().expect("an address");
-        let browser = Self { address, origin: url.to_owned(), cookies: String::new() };
+        Self { address, origin: url.to_owned(), cookies: String::new() }
+    }
+
+    fn sign_in(url: &str, link: &Value) -> Self {
+        let browser = Self::new(url);
         let path = link.as_str().and_then(|link| link.strip_prefix(url)).expect("a sign-in link");
         let response = browser.request(&format!("POST {path}"), "key=test");
         let cookies: Vec<&str> =

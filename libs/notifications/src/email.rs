@@ -1,5 +1,7 @@
 //! Renders one email as plain text and HTML.
 
+mod saved;
+
 use crate::attachments::{File, InlineImages, qr_image_name};
 use crate::booking_details::BookingDetails;
 use crate::email_template::{EmailKind, EmailTemplate, fill};
@@ -75,6 +77,8 @@ pub struct Email {
     pictures: usize,
     has_pdf: bool,
     has_calendar: bool,
+    /// The attachments of an email that was restored without its source data.
+    saved_attachments: Vec<File>,
 }
 
 impl EmailReason {
@@ -369,6 +373,7 @@ impl Email {
             pictures: 0,
             has_pdf: false,
             has_calendar: false,
+            saved_attachments: Vec::new(),
         })
     }
 
@@ -437,12 +442,13 @@ impl Email {
             .booking
             .iter()
             .flat_map(|booking| [(self.has_pdf, booking.pdf_name()), (self.has_calendar, booking.calendar_name())]);
-        names.filter(|(has, _)| *has).map(|(_, name)| name).collect()
+        let saved = self.saved_attachments.iter().map(|file| file.name.clone());
+        names.filter(|(has, _)| *has).map(|(_, name)| name).chain(saved).collect()
     }
 
     /// Renders the attachments. Call this on a blocking thread.
     pub fn attachments(&self) -> Result<Vec<File>, ComposeError> {
-        let Some(booking) = &self.booking else { return Ok(Vec::new()) };
+        let Some(booking) = &self.booking else { return Ok(self.saved_attachments.clone()) };
         let pdf = self.has_pdf.then(|| booking.pdf()).transpose()?;
         Ok(pdf.into_iter().chain(self.has_calendar.then(|| booking.calendar())).collect())
     }
