@@ -42,14 +42,14 @@ impl Shard {
         if sale.prevent_orphans {
             // Check the resulting seats like a new hold. Existing orphan seats do not count.
             let seats = sorted_union(&kept.seats, &added.seats);
-            let mut alone = showtime.orphaned_by(&seats, channel, &removed.seats, self.state.rules());
+            let mut alone = showtime.orphaned_by(&seats, channel, &removed.seats);
             alone.retain(|&seat| !showtime.is_orphan(seat, channel));
             if !alone.is_empty() && showtime.can_avoid_orphans(seats.len() as u32, channel, &hold.places.seats) {
                 return Err(Refusal::LeavesOrphan { seats: alone });
             }
         }
         if let Some(SeatChoice::Best(best)) = &args.add {
-            let seats = showtime.best_free_seats(best, channel, &removed.seats)?;
+            let seats = showtime.best_free_seats(best, channel, &removed.seats, self.state.rules())?;
             // The best seats may include some that the hold is releasing.
             let is_back = |seat: &SeatId| seats.binary_search(seat).is_ok();
             added.seats = seats.iter().copied().filter(|seat| removed.seats.binary_search(seat).is_err()).collect();
