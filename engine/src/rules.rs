@@ -208,6 +208,8 @@ pub struct Rules {
     pub counts_released_orders: bool,
     /// An API key stops working when its creator loses the right to create it.
     pub ties_keys_to_members: bool,
+    /// An audit entry about an API key says whether the key is a scanner's.
+    pub audits_scanners: bool,
     /// Replacing a sale ends its waitlist at once. Without this rule, it stays for ever if the queue has called nobody.
     pub ends_replaced_waitlists: bool,
     /// A place without a chosen ticket type gets the current tier. Without this rule it has the full price.
@@ -317,6 +319,7 @@ impl Rules {
             refunds_ended_days: is_seventh,
             counts_released_orders: is_seventh,
             ties_keys_to_members: is_seventh,
+            audits_scanners: is_seventh,
             ends_replaced_waitlists: is_seventh,
             applies_tiers: is_seventh,
             keeps_past_phases: is_seventh,
