@@ -61,7 +61,7 @@ impl KeyOwners {
     }
 
     /// Deals with the keys whose owner has lost the right to them through `change`, which `team` already reflects.
-    /// Returns the names of the keys that it removes.
+    /// Returns the keys that it removes.
     pub(super) fn settle(
         &mut self,
         organisation: OrganisationId,
@@ -69,7 +69,7 @@ impl KeyOwners {
         by: &Actor,
         change: &TeamChange,
         now: Timestamp,
-    ) -> Vec<String> {
+    ) -> Vec<ApiKey> {
         let mut removed = Vec::new();
         for (id, owner) in self.of(organisation) {
             let row = [organisation.0, id];
@@ -84,8 +84,7 @@ impl KeyOwners {
             match change {
                 TeamChange::RemoveKeepingKeys(_) if !is_by_owner => self.add(organisation, id, by),
                 TeamChange::Remove(_) if !is_by_owner => {
-                    removed.push(key.name.clone());
-                    team.keys.remove(&id);
+                    removed.extend(team.keys.remove(&id));
                     self.owners.remove(row);
                 }
                 _ => {

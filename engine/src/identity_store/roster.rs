@@ -317,7 +317,7 @@ impl Roster {
                 TeamChange::ConfirmKey(id) if *by == Actor::Operator && self.restore.is_suspended(organisation, id) => {
                 }
                 TeamChange::ConfirmKey(id) if self.key_owners.confirm(organisation, id, by) => {
-                    logged = Some(("confirm-key", vec![team.keys[&id].name.clone()]));
+                    logged = Some(("confirm-key", key_detail(&team.keys[&id], rules)));
                 }
                 _ => {}
             }
@@ -326,7 +326,7 @@ impl Roster {
         for key in self.restore.suspended_keys(organisation) {
             match team.keys.get(&key) {
                 Some(_) if *change != TeamChange::ConfirmKey(key) => continue,
-                Some(confirmed) => logged = Some(("confirm-key", vec![confirmed.name.clone()])),
+                Some(confirmed) => logged = Some(("confirm-key", key_detail(confirmed, rules))),
                 None => {}
             }
             self.restore.lift_suspension(organisation, key);
@@ -337,7 +337,9 @@ impl Roster {
             .for_each(|user| _ = self.memberships.remove(&(*user, organisation)));
         self.memberships.extend(team.members.keys().map(|user| (*user, organisation)));
         self.teams.insert([organisation.0], team);
-        for (action, detail) in removed_keys.into_iter().map(|name| ("remove-key", vec![name])).chain(logged) {
+        for (action, detail) in
+            removed_keys.into_iter().map(|key| ("remove-key", key_detail(&key, rules))).chain(logged)
+        {
             self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true), rules)?;
         }
         Ok(Outcome::Done)
@@ -453,6 +455,15 @@ impl Roster {
     }
 }
 
+/// How the audit log describes an API key: its name, and `scanner` for that of a scanner.
+fn key_detail(key: &crate::ApiKey, rules: crate::Rules) -> Vec<String> {
+    let mut detail = vec![key.name.clone()];
+    if rules.audits_scanners && key.is_scanner() {
+        detail.push("scanner".to_owned());
+    }
+    detail
+}
+
 impl Team {
     /// Rechecks the actor's role. Gateways see a removal a few seconds late, and a removed member must not use that
     /// window to regain access.
@@ -555,10 +566,10 @@ impl Team {
                 let (what, max) = if is_scanner(key) { ("scanners", SCANNERS_MAX) } else { ("API keys", API_KEYS_MAX) };
                 check_capacity(what, self.keys.values().filter(|it| is_scanner(it) == is_scanner(key)).count(), max)?;
                 self.keys.insert(*id, key.clone());
-                logged("add-key", &[&key.name])
+                Some(("add-key", key_detail(key, rules)))
             }
             TeamChange::RemoveKey(id) => {
-                logged("remove-key", &[&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?.name])
+                Some(("remove-key", key_detail(&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?, rules)))
             }
             TeamChange::ConfirmKey(id) => self.keys.get(id).map(|_| None).ok_or(Refusal::NoSuchUser)?,
             TeamChange::UseKey(id) => {

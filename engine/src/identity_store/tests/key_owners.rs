@@ -55,6 +55,20 @@ fn removing_a_member_removes_only_their_keys() {
 }
 
 #[test]
+fn audit_log_marks_scanners_from_level_7() {
+    for (level, scanner) in [(6, "North"), (7, "North scanner")] {
+        let mut harness = Harness::with_two_admins(level);
+        harness.add_key(1, 1, "North", SCAN).unwrap();
+        harness.add_key(1, 2, "shop", SCAN | 1).unwrap();
+        harness.team(1, RemoveKey(1)).unwrap();
+        let query = StaffQuery::AuditEntries { organisation: ORGANISATION, before: u64::MAX, subject: None, limit: 3 };
+        let StaffAnswer::AuditEntries(entries) = harness.query_staff(query) else { panic!() };
+        let details: Vec<String> = entries.iter().map(|(_, entry)| entry.detail.join(" ")).collect();
+        assert_eq!(details, [scanner, "shop", scanner]);
+    }
+}
+
+#[test]
 fn admin_who_keeps_a_key_becomes_its_owner() {
     let mut harness = Harness::with_two_admins(7);
     harness.add_key(2, 7, "shop", 5).unwrap();
