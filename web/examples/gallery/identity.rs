@@ -20,7 +20,7 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     draft publish tour round move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
     ticket-types promo-code promo-code-end other-dates phases entry-days correct-plan export-person code-revoke \
-    notice-attendees invitations \
+    notice-attendees invitations add-scanner confirm-scanner remove-scanner \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
@@ -258,7 +258,8 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     );
     add(samples, "keys-none", Topic::Keys { keys: Vec::new(), scopes, made: None, suspended_keys: Vec::new() }, &[]);
     let unlimited = AuditEntryRow { detail: vec!["0".to_owned()], ..audit_entry("retention") };
-    let audit_entries = ACTIONS.split(' ').map(audit_entry).chain([unlimited]).collect();
+    let by_scanner = AuditEntryRow { actor: "scanner", name: "North".to_owned(), ..audit_entry("undo-scan") };
+    let audit_entries = ACTIONS.split(' ').map(audit_entry).chain([unlimited, by_scanner]).collect();
     let older = Some("/organiser/log?before=7".to_owned());
     let log =
         Topic::Log { audit_entries, older, time_zone: "Europe/Dublin".to_owned(), url: "/organiser/log?".to_owned() };

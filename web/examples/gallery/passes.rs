@@ -78,6 +78,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     if let OrderState::Paid { passes } = &mut order.state {
         passes.iter_mut().for_each(|pass| pass.state = PassState::Used);
     }
+    let order = add(samples, "order-tickets-linked", "all-accepted", vec![sent("7", false), sent("9", false)]);
+    if let OrderState::Paid { passes } = &mut order.state {
+        passes.iter_mut().for_each(|pass| pass.state = PassState::Used);
+    }
     let send = |row, refusal| SendPassPage {
         show: show(),
         base: base_path(),

@@ -64,6 +64,7 @@ const FACT_FIELDS: [&str; 8] =
 pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow {
     let (actor, name) = match audit_entry.by {
         Actor::Person(_, name) => ("person", name),
+        Actor::Key(_, name) if audit_entry.action == "undo-scan" => ("scanner", name),
         Actor::Key(_, name) => ("key", name),
         Actor::Operator => ("operator", String::new()),
     };
@@ -71,6 +72,10 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
     let notes = audit_notes::texts(&subjects);
     let exact = notes.iter().map(|it| Note::parse(it)).rfind(|note| note.field == audit_notes::ACTION);
     let action = exact.map_or(action, |note| note.after.to_owned());
+    let action = match action.strip_suffix("-key") {
+        Some(verb) if detail.get(1).is_some_and(|kind| kind == "scanner") => format!("{verb}-scanner"),
+        _ => action,
+    };
     AuditEntryRow {
         at: moment(at, zone),
         actor,

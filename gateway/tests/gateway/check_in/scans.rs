@@ -109,7 +109,9 @@ async fn double_entry_at_offline_doors_is_reported_with_both_doors_and_times() {
     let mut staff = signed_in(&shop.world, ORGANISATION).await;
     let page = staff.open(&format!("/organiser/showtimes/{}/door", shop.showtime)).await;
     assert!(
-        ["Duplicate entry", "North", "09:02", "South", "09:05"].iter().all(|it| page.contains(it)),
+        ["Duplicate entry", "admitted in a conflict", "North", "09:02", "South", "09:05"]
+            .iter()
+            .all(|it| page.contains(it)),
         "{}",
         page.html
     );
@@ -221,6 +223,34 @@ async fn paired_device_can_only_scan_its_showtime_until_revoked() {
     assert_eq!(lines(&shop.read(&format!("{path}/scanners")).await["items"], &["/door"]), ["South"]);
     world.jump(361 * DAY);
     assert_eq!(expiring.send(json!({"code": code, "nonce": "4"})).await.status, 401);
+}
+
+#[tokio::test(start_paused = true)]
+async fn audit_log_calls_a_paired_device_a_scanner() {
+    let shop = RelayFixture::without_relay().await;
+    let (_, code) = buy_seat(&shop, "A-1").await;
+    let door = Door::pair(&shop.world, &shop.showtime, "North").await;
+    assert_eq!([door.scan(&code, "in", "1").await, door.scan(&code, "undo", "2").await], ["valid", "valid"]);
+    shop.staff("DELETE", &format!("{}/scanners/{}", door.path, door.id), Null).await.expect(StatusCode::NO_CONTENT);
+    let log = signed_in(&shop.world, ORGANISATION).await.open("/organiser/log").await;
+    for entry in ["Paired the scanner “North”", "Scanner “North”", "Removed the scanner “North”"] {
+        assert!(log.contains(entry), "{entry}: {}", log.html);
+    }
+    assert!(!log.contains("API key “North”"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn sign_out_leaves_a_scanners_storage_to_its_script() {
+    let shop = RelayFixture::without_relay().await;
+    for has_scanned in [false, true] {
+        let mut staff = signed_in(&shop.world, ORGANISATION).await;
+        if has_scanned {
+            staff.open(&format!("/door/{}", shop.showtime)).await;
+        }
+        let left = staff.send_once("POST", "/organiser/sign-out", "key=1".to_owned()).await;
+        assert_eq!(left.headers.contains_key("clear-site-data"), !has_scanned);
+        assert_eq!(staff.cookies.contains_key("__Host-signed-out"), has_scanned);
+    }
 }
 
 #[tokio::test(start_paused = true)]

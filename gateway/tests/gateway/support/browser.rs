@@ -109,7 +109,8 @@ impl<'a> Browser<'a> {
             let (pair, settings) = cookie.to_str().unwrap().split_once(';').unwrap();
             let (name, value) = pair.split_once('=').unwrap();
             let same_site = if name == "__Host-organiser" { "SameSite=Strict" } else { "SameSite=Lax" };
-            for setting in ["HttpOnly", same_site, "Secure", "Path=/"] {
+            assert_eq!(settings.contains("HttpOnly"), name != "__Host-signed-out", "{name}:{settings}");
+            for setting in [same_site, "Secure", "Path=/"] {
                 assert!(settings.contains(setting), "{name} lacks {setting}:{settings}");
             }
             assert!(name.starts_with("__Host-") && !settings.contains("Domain"), "{name}{settings}");
