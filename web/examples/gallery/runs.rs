@@ -5,8 +5,8 @@ use super::{OPENING, Sample, euros, moment, show};
 use std::collections::BTreeMap;
 use vestibule_web::views::{
     ChangeGroup, Checkout, Comparison, ConfirmTimes, CounterPerformances, DateForm, DateOption, EntryDaysPage,
-    EntryWindowView, EventPage, InheritedView, JobProgress, LabelledPart, MarketingConsent, Moment, MyTickets,
-    OpenTier, OrganiserOrder, OtherDatesPage, PagerView, PerformanceChoice, PerformanceChoices, PhaseStart, PhasesPage,
+    EntryWindowView, EventPage, InheritedView, JobProgress, LabelledPart, MarketingConsent, Moment, OpenTier,
+    OrganiserOrder, OtherDatesPage, PagerView, PerformanceChoice, PerformanceChoices, PhaseStart, PhasesPage,
     PlanConflict, PlanStep, Planner, PriceBand, PriceRow, PricingPage, QueuePage, RunTotals, SaleSchedule, Seats,
     SettingChange, SettingPart, SettingPreview, ShowtimeListPage, TimeRow, Topic, UnfinishedJob, VenuePage,
 };
