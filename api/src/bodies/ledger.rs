@@ -34,7 +34,11 @@ pub struct LedgerBody {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LedgerLineBody {
+    /// The booking time. A bank transfer counts on the bank's day, and so does its counter-entry unless the bank recalled it.
     pub at: Time,
+    /// When the line was entered or imported. Only the ledger has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recorded_at: Option<Time>,
     /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund`, `reversal` (a
     /// counter-entry for a transfer or a manual refund), `offset` (balances a refund that moves no money, because a
     /// dispute or an external refund already returned it), `writeOff` (the loss of a shortfall) or `shortfall` (balances

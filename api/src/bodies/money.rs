@@ -178,7 +178,8 @@ pub struct ReversalInput {
     #[schema(max_length = 100)]
     pub reason: Option<String>,
     /// Whether the bank has recalled the transfer. The part that was already paid back then becomes a shortfall, which the
-    /// buyer owes. Without this, such a reversal is refused.
+    /// buyer owes. Without this, such a reversal is refused. A recall counts today, and any other reversal of a
+    /// transfer on the day of that transfer.
     #[serde(default)]
     pub recalled: bool,
 }

@@ -86,6 +86,10 @@ pub struct TaxReceiptBody {
     /// `receipt` or `creditNote`.
     pub kind: String,
     pub issued_at: Time,
+    /// When the tax counts. For a bank transfer that is the bank's day, so it can be before `issuedAt`. Only the list of a
+    /// period has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub booked_at: Option<Time>,
     pub order_id: OrderId,
     pub showtime_id: ShowtimeId,
     /// The amount including tax. Negative for a credit note.

@@ -34,7 +34,7 @@ pub struct SaleReport {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TotalsBody {
-    /// All money received. It is the sum of the other five amounts.
+    /// All money received. It is the sum of the next five amounts.
     pub gross: MoneyBody,
     pub refunded: MoneyBody,
     /// Refunds that are not paid yet.
@@ -44,6 +44,8 @@ pub struct TotalsBody {
     /// Shortfalls that were written off.
     pub written_off: MoneyBody,
     pub net: MoneyBody,
+    /// What disputes and refunds made at the provider have taken back. `net` does not deduct it.
+    pub chargebacks: MoneyBody,
 }
 
 /// The inventory and revenue of one price category.
@@ -95,7 +97,7 @@ pub struct SalesBody {
     pub items: Vec<SoldBody>,
     /// Completed and pending refunds.
     pub returned: Vec<ReturnedBody>,
-    /// Daily totals for accounting: each payment and refund counts on its own day. Use these for sums, because `items`
+    /// Daily totals for accounting: each movement counts on its booking day. Use these for sums, because `items`
     /// and `returned` both deduct the price of returned seats.
     pub days: Vec<MoneyOfDay>,
     /// Present if the request has `limit`, and `null` on the last page.
@@ -104,15 +106,21 @@ pub struct SalesBody {
     pub next_cursor: Option<Option<String>>,
 }
 
-/// The payments and refunds of one day. Pending refunds count towards today.
+/// The movements of one booking day, in the organisation's time zone. A refund counts when it is granted.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct MoneyOfDay {
     #[schema(format = Date)]
     pub day: String,
     pub gross: MoneyBody,
     pub returned: MoneyBody,
-    /// `gross` less `returned` and less the part payments of unpaid orders.
+    /// `gross` less `returned`, write-offs and the part payments of unpaid orders.
     pub net: MoneyBody,
+    /// The refunds that were paid on this day, whenever they were granted.
+    pub refunded: MoneyBody,
+    /// What disputes and refunds made at the provider have taken back. `net` does not deduct it.
+    pub chargebacks: MoneyBody,
+    /// The part of `gross` that is no money, because buyers owe it after a recall. The ledger lacks it.
+    pub shortfall: MoneyBody,
 }
 
 /// Sales for one day, channel and category.

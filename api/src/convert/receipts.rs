@@ -43,12 +43,19 @@ impl From<&TaxReceipt> for TaxReceiptBody {
             number: receipt.number.clone(),
             kind: if receipt.kind == ReceiptKind::Sale { "receipt" } else { "creditNote" }.to_owned(),
             issued_at: Time::from(receipt.at),
+            booked_at: None,
             order_id: receipt.order.into(),
             showtime_id: receipt.showtime.into(),
             gross: Money { amount: receipt.gross(), currency: receipt.currency }.into(),
             taxes: receipt.taxes.iter().map(|total| TaxSumBody::new(receipt.currency, total)).collect(),
             corrects: receipt.corrects.clone(),
         }
+    }
+}
+
+impl From<&vestibule_engine::BookedReceipt> for TaxReceiptBody {
+    fn from(booked: &vestibule_engine::BookedReceipt) -> Self {
+        Self { booked_at: Some(Time::from(booked.booked_at)), ..Self::from(&booked.receipt) }
     }
 }
 

@@ -25,7 +25,7 @@ use vestibule_api::bodies::ledger::{
 use vestibule_api::bodies::receipts::TaxSumBody;
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
-use vestibule_engine::{LedgerLine, Money};
+use vestibule_engine::{LedgerLine, Money, MoneyMovement};
 
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
@@ -37,7 +37,7 @@ pub(super) async fn show(
     let kind = parse_format(&query)?;
     let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: payment_method };
     let ledger = app.back_office.get_ledger(caller, &span).await?;
-    let is_method_unknown = query.text("way").is_some() && ledger.lines.is_empty();
+    let is_method_unknown = query.text("way").is_some() && ledger.movements.is_empty();
     let mut response = if let Some(kind) = kind {
         let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
         Reply::encoded(export_response(&app, move || ledger.table(language), kind, &name).await?)
@@ -123,16 +123,21 @@ fn body(ledger: &Ledger, taxes: Vec<TaxSumBody>) -> LedgerBody {
         from: ledger.from.to_string(),
         to: ledger.to.to_string(),
         time_zone: ledger.zone.clone(),
-        items: ledger.lines.iter().map(line_body).collect(),
+        items: ledger.movements.iter().map(movement_body).collect(),
         sums: sums.collect(),
         taxes,
         next_cursor: None,
     }
 }
 
+fn movement_body(movement: &MoneyMovement) -> LedgerLineBody {
+    LedgerLineBody { recorded_at: Some(Time::from(movement.recorded_at)), ..line_body(&movement.line) }
+}
+
 fn line_body(line: &LedgerLine) -> LedgerLineBody {
     LedgerLineBody {
         at: Time::from(line.at),
+        recorded_at: None,
         kind: ledger_line_kind(line).to_owned(),
         way: ledger_line_method(line).to_owned(),
         amount: line.amount.into(),

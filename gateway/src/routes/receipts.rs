@@ -72,7 +72,7 @@ pub(super) async fn list(
     let render = move || {
         let mut page = Page::of(&query);
         let taxes = tax_sums(&journal);
-        page.select(&mut journal.receipts, |it| it.number.clone());
+        page.select(&mut journal.receipts, |it| it.receipt.number.clone());
         let items = journal.receipts.iter().map(TaxReceiptBody::from).collect();
         let [from, to] = days;
         page.respond(&TaxReceiptList { from, to, time_zone: journal.period.zone, items, taxes, next_cursor: None })

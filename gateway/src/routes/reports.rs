@@ -71,6 +71,7 @@ pub(super) async fn sale_report(
             unallocated: amounts.unallocated.into(),
             written_off: amounts.written_off.into(),
             net: amounts.net.into(),
+            chargebacks: amounts.withdrawn.into(),
         },
         holds: report.holds,
         let_in,
@@ -183,8 +184,17 @@ pub(super) async fn sales(
         return export_response(&app, move || movements.table(language), kind, &name).await.map(Reply::encoded);
     }
     let days = movements.totals_by(|movement| movement.day).into_iter().map(|(day, sums)| {
-        let [gross, returned, net] = gross_returned_net(movements.amounts(sums));
-        MoneyOfDay { day: day.to_string(), gross, returned, net }
+        let amounts = movements.amounts(sums);
+        let [gross, returned, net] = gross_returned_net(amounts);
+        MoneyOfDay {
+            day: day.to_string(),
+            gross,
+            returned,
+            net,
+            refunded: amounts.refunded.into(),
+            chargebacks: amounts.withdrawn.into(),
+            shortfall: amounts.shortfall.into(),
+        }
     });
     let days = days.collect();
     let sales = app.back_office.get_sales_report(caller, id).await?;

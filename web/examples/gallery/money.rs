@@ -136,6 +136,7 @@ fn rows() -> Vec<MoneyRow> {
         let method = method.to_owned();
         MoneyRow {
             at: moment(OPENING + HOUR),
+            recorded_at: (method == "transfer").then(|| moment(OPENING + 48 * HOUR)),
             kind,
             state,
             method,

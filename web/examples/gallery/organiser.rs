@@ -185,6 +185,7 @@ pub(super) fn sale_stats(state: SaleState, sold: u64) -> SaleStatsView {
         blocked: 0,
         seats: 1_204,
         paid: euros(38_453),
+        chargebacks: euros(if state == SaleState::Closed { 190 } else { 0 }),
         orders: 412,
         line: Some(line),
     }

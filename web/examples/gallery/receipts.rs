@@ -9,6 +9,7 @@ use vestibule_web::views::{
 
 fn rows() -> Vec<ReceiptRow> {
     let row = |(sequence, amount): (u32, i64)| ReceiptRow {
+        issued_at: (amount < 0).then(|| moment(OPENING + 3 * super::DAY)),
         number: format!("TR-1-21-{sequence:05}"),
         is_credit_note: amount < 0,
         at: moment(OPENING),

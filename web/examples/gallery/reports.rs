@@ -5,8 +5,8 @@ use super::{Change, DAY, OPENING, SATURDAY, euros, moment, show};
 use vestibule_web::{
     Frame,
     views::{
-        BlockRow, BlockedSeatsPage, ChannelCode, Guest, GuestList, PlanText, SalesReport, SeatsDone, SeatsTyped,
-        SoldBy, SoldLine, VenuePlanView,
+        BlockRow, BlockedSeatsPage, ChannelCode, Guest, GuestList, Outstanding, PlanText, RevenueRow, RevenueTables,
+        SalesReport, SeatsDone, SeatsTyped, SoldBy, VenuePlanView,
     },
 };
 
@@ -14,7 +14,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let at =
         |part: &'static str| move |frame: &mut Frame| frame.path = format!("/organiser/showtimes/showtime_13/{part}");
     add("office-report", Box::new(report()), &at("report"));
-    let nothing = SalesReport { days: Vec::new(), channels: Vec::new(), quantity: 0, ..report() };
+    let nothing = SalesReport { revenue: None, quantity: 0, ..report() };
     add("office-report-nothing", Box::new(nothing), &at("report"));
     add("office-guests", Box::new(guests()), &at("guests"));
     let nobody = GuestList { plan: None, rows: Vec::new(), is_cut: true, ..guests() };
@@ -48,23 +48,28 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
 }
 
 fn report() -> SalesReport {
-    let line = |by, quantity, revenue| SoldLine { by, quantity, revenue: euros(revenue) };
+    let line = |by, quantity, gross, back| RevenueRow {
+        by,
+        quantity,
+        revenue: euros(gross),
+        returned: euros(back),
+        net: euros(gross - back),
+        outstanding: Outstanding::new(euros(0), euros(0)),
+        chargebacks: euros(0),
+        shortfall: euros(0),
+    };
     let category = |name: &str| SoldBy::Category { name: name.to_owned() };
     let day = |days| SoldBy::Day { day: moment(OPENING + days * DAY) };
-    SalesReport {
-        show: show(),
-        categories: vec![line(category("Stalls"), 412, 39_140), line(category("Balcony"), 162, 6_804)],
-        days: vec![line(day(0), 501, 40_280), line(day(1), 73, 5_664)],
+    let revenue = RevenueTables {
+        categories: vec![line(category("Stalls"), 412, 39_235, 95), line(category("Balcony"), 162, 6_804, 0)],
+        days: vec![line(day(0), 501, 40_280, 0), line(day(1), 73, 5_759, 95)],
         channels: vec![
-            line(SoldBy::Channel { name: None }, 560, 44_614),
-            line(SoldBy::Channel { name: Some("Press".to_owned()) }, 14, 1_330),
+            line(SoldBy::Channel { name: None }, 560, 44_709, 95),
+            line(SoldBy::Channel { name: Some("Press".to_owned()) }, 14, 1_330, 0),
         ],
-        quantity: 574,
-        taken: euros(46_134),
-        returned: euros(95),
-        due: euros(95),
-        ..SalesReport::default()
-    }
+        total: line(SoldBy::Channel { name: None }, 574, 46_039, 95),
+    };
+    SalesReport { show: show(), quantity: 574, revenue: Some(revenue), ..SalesReport::default() }
 }
 
 fn guests() -> GuestList {

@@ -118,6 +118,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         returned: euros(back),
         net: euros(gross - back),
         outstanding: Outstanding::new(euros(12), euros(5)),
+        chargebacks: euros(back),
+        shortfall: euros(back / 2),
     };
     let price = |name: &str| SoldBy::Category { name: name.to_owned() };
     let day = |at| SoldBy::Day { day: moment(at) };

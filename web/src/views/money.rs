@@ -172,7 +172,10 @@ pub struct LedgerPart {
 /// A completed or attempted transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MoneyRow {
+    /// The booking time.
     pub at: Moment,
+    /// When a ledger line was entered or imported, if that was on another day.
+    pub recorded_at: Option<Moment>,
     /// The suffix of the Fluent key `money-kind-`.
     pub kind: &'static str,
     /// `open`, `pending`, `done`, `failed`, `ended` or `reversed`.

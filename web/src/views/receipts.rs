@@ -8,8 +8,10 @@ use serde::Serialize;
 pub struct ReceiptRow {
     pub number: String,
     pub is_credit_note: bool,
-    /// When it was issued.
+    /// When it was issued or, in the list of a period, when its tax counts.
     pub at: Moment,
+    /// When it was issued, if that was on another day.
+    pub issued_at: Option<Moment>,
     pub order: OrderLink,
     pub amount: Money,
 }

@@ -7,20 +7,9 @@ use serde::Serialize;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct SalesReport {
     pub show: Show,
-    /// Sales by price category.
-    pub categories: Vec<SoldLine>,
-    /// Sales by order date.
-    pub days: Vec<SoldLine>,
-    pub channels: Vec<SoldLine>,
     /// Seats and places sold.
     pub quantity: u64,
-    /// Money that was paid.
-    pub taken: Money,
-    /// Money that was refunded.
-    pub returned: Money,
-    /// Refunds that are due, but not paid yet.
-    pub due: Money,
-    /// Revenue and refunds.
+    /// `None` until something is sold or paid.
     pub revenue: Option<RevenueTables>,
     /// Sales by ticket type, promo code, outlet and tax rate.
     pub breakdown: BreakdownTables,
@@ -100,16 +89,6 @@ impl PageView for BlockedSeatsPage {
     fn template(&self) -> &'static str {
         "organiser/blocked-seats.html"
     }
-}
-
-/// The sales of one category, day or channel.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct SoldLine {
-    /// The category, day or channel.
-    pub by: SoldBy,
-    /// The number of seats and places.
-    pub quantity: u64,
-    pub revenue: Money,
 }
 
 /// The grouping key of a sales row.
@@ -283,7 +262,7 @@ pub struct AreaPlaces {
 pub struct RevenueTables {
     /// Revenue by price category. Amounts without a category, such as refunds, have an unnamed row.
     pub categories: Vec<RevenueRow>,
-    /// Revenue by transaction date.
+    /// Revenue by booking day.
     pub days: Vec<RevenueRow>,
     /// Revenue by sales channel.
     pub channels: Vec<RevenueRow>,
@@ -303,6 +282,10 @@ pub struct RevenueRow {
     /// Revenue after refunds and [`Outstanding`] amounts.
     pub net: Money,
     pub outstanding: Outstanding,
+    /// Disputes and refunds made at the provider, which `net` does not deduct.
+    pub chargebacks: Money,
+    /// The part of `revenue` that buyers owe after a recall.
+    pub shortfall: Money,
 }
 
 /// The tables of the sales report that only some showtimes have.

@@ -19,6 +19,8 @@ pub struct SaleStatsView {
     pub seats: u64,
     /// Money that was paid, minus refunds.
     pub paid: Money,
+    /// Disputes and refunds made at the provider, which `paid` does not deduct.
+    pub chargebacks: Money,
     pub orders: u64,
     /// The queue's statistics. `None` without a queue.
     pub line: Option<QueueStatsView>,

@@ -48,7 +48,8 @@ form-billingTaxId = USt-IdNr. (optional)
 ## Finance
 
 receipts-journal = Belege und MwSt.
-receipts-journal-hint = Dies sind die Belege aus dem oben gewählten Zeitraum, abzüglich Stornobelegen, für alle Zahlungsarten. Bestellungen, die vor dem Speichern Ihrer Steuereinstellungen bezahlt wurden, haben keine Belege.
+receipts-issued-later = Ausgestellt am { $day }
+receipts-journal-hint = Dies sind die Belege aus dem oben gewählten Zeitraum, abzüglich Stornobelegen, für alle Zahlungsarten. Der Beleg zu einer Überweisung zählt am Buchungstag der Bank. Bestellungen, die vor dem Speichern Ihrer Steuereinstellungen bezahlt wurden, haben keine Belege.
 receipts-list = { $count ->
     [one] Beleg anzeigen
    *[other] { $count } Belege anzeigen

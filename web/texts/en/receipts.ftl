@@ -48,7 +48,8 @@ form-billingTaxId = VAT number (optional)
 ## Finance
 
 receipts-journal = Receipts and VAT
-receipts-journal-hint = These are the receipts issued in the ledger’s period, less credit notes, for all payment methods. Orders paid before you saved your tax settings have no receipts.
+receipts-issued-later = Issued on { $day }
+receipts-journal-hint = These are the receipts of the ledger’s period, less credit notes, for all payment methods. The receipt for a bank transfer counts on the bank’s day. Orders paid before you saved your tax settings have no receipts.
 receipts-list = { $count ->
     [one] Show the document
    *[other] Show { $count } documents

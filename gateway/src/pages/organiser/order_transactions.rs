@@ -126,6 +126,7 @@ fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
     let amount = if it.kind == TransactionKind::Payment { it.amount.amount } else { -it.amount.amount };
     MoneyRow {
         at: moment(it.moved_at.unwrap_or(it.begun_at), zone),
+        recorded_at: None,
         kind: match it.kind {
             TransactionKind::Payment => "payment",
             TransactionKind::Refund => "refund",

@@ -36,20 +36,12 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, visit: Vi
     let showtime = movements.showtime.clone();
     let cached_event = app.ctx.cached_event(showtime.info.event).await.ok();
     let show = show_with_changes(&showtime, cached_event.as_deref());
-    let work = move || (revenue_tables(&movements), movements.amounts(movements.total()));
-    let (tables, amounts) = app.ctx.file_pool.run(work).await?;
+    let tables = app.ctx.file_pool.run(move || revenue_tables(&movements)).await?;
     let breakdown = with_retry(|| app.back_office.get_sales_breakdown(caller, id)).await?;
     let view = SalesReport {
-        // Superseded by `revenue`.
-        categories: Vec::new(),
-        days: Vec::new(),
-        channels: Vec::new(),
         quantity: report.categories.iter().map(|counts| u64::from(counts.sold)).sum(),
-        taken: money(amounts.gross),
-        returned: money(amounts.refunded),
-        due: money(amounts.refund_due),
         show,
-        revenue: Some(tables),
+        revenue: Some(tables).filter(|tables| !tables.days.is_empty()),
         breakdown: breakdown_tables(&breakdown),
     };
     let settings = FrameSettings {
@@ -68,7 +60,16 @@ fn revenue_tables(movements: &RevenueReport) -> RevenueTables {
     let row = |by, sums: RevenueTotals| {
         let amounts = movements.amounts(sums);
         let [revenue, returned, net] = [amounts.gross, amounts.refunded, amounts.net].map(money);
-        RevenueRow { by, quantity: sums.seats, revenue, returned, net, outstanding: outstanding(&amounts) }
+        RevenueRow {
+            by,
+            quantity: sums.seats,
+            revenue,
+            returned,
+            net,
+            outstanding: outstanding(&amounts),
+            chargebacks: money(amounts.withdrawn),
+            shortfall: money(amounts.shortfall),
+        }
     };
     // Amounts without a category come last.
     let categories = movements.totals_by(|it| (it.category.is_none(), it.category)).into_iter();

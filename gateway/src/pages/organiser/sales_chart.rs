@@ -132,6 +132,7 @@ mod tests {
             blocked: 40,
             seats: 1_000,
             paid: Money { amount: 0, currency: "EUR".into() },
+            chargebacks: Money { amount: 0, currency: "EUR".into() },
             orders: 0,
             line: None,
         };

@@ -58,6 +58,7 @@ pub(super) async fn sale_stats(
         blocked,
         seats: available + held + sold + blocked,
         paid: money(amounts.net),
+        chargebacks: money(amounts.withdrawn),
         orders: report.orders.get(&OrderState::Completed).copied().unwrap_or_default(),
         line,
     })

@@ -2,11 +2,12 @@
 
 use super::view_models::{moment, money, order_number};
 use crate::cache::Showtime;
+use crate::common::time_zones;
 use crate::services::AppState;
 use crate::services::{ReceiptJournal, rate_text, tax_columns};
-use vestibule_engine::{INVOICE_CORRECTIONS_MAX, Money, OrderState, OrderView, ReceiptKind, TaxReceipt};
+use vestibule_engine::{INVOICE_CORRECTIONS_MAX, Money, OrderState, OrderView, ReceiptKind, TaxReceipt, Timestamp};
 use vestibule_web::Language;
-use vestibule_web::views::{Forms, OrderLink, OrderReceiptsView, ReceiptJournalView, ReceiptRow, TaxRow};
+use vestibule_web::views::{Forms, Moment, OrderLink, OrderReceiptsView, ReceiptJournalView, ReceiptRow, TaxRow};
 
 /// The form fields of a billing address, each with its name in the API.
 pub(crate) const BILLING_FIELDS: [(&str, &str); 3] =
@@ -14,11 +15,18 @@ pub(crate) const BILLING_FIELDS: [(&str, &str); 3] =
 /// The maximum number of documents on the finance page.
 const ROWS_MAX: usize = 100;
 
+/// The time `at`, if it is not on the day of `booked_at`.
+pub(crate) fn moment_if_other_day(at: Timestamp, booked_at: Timestamp, zone: &str) -> Option<Moment> {
+    let day = |at| time_zones::day(at, &time_zones::named(Some(zone)));
+    (day(at) != day(booked_at)).then(|| moment(at, Some(zone)))
+}
+
 fn row(receipt: &TaxReceipt, zone: Option<&str>) -> ReceiptRow {
     ReceiptRow {
         number: receipt.number.clone(),
         is_credit_note: receipt.kind == ReceiptKind::CreditNote,
         at: moment(receipt.at, zone),
+        issued_at: None,
         order: OrderLink { id: receipt.order.to_string(), number: order_number(receipt.order) },
         amount: money(Money { amount: receipt.gross(), currency: receipt.currency }),
     }
@@ -72,7 +80,12 @@ pub(crate) fn journal_view(journal: &ReceiptJournal, language: Language) -> Opti
         let [net, tax, gross] = tax_columns(currency, &total).map(money);
         view.totals.push(TaxRow { rate: rate_text(total.rate, language), net, tax, gross });
     }
-    view.rows = journal.receipts.iter().rev().take(ROWS_MAX).map(|it| row(it, Some(&period.zone))).collect();
+    let booked_row = |booked: &vestibule_engine::BookedReceipt| ReceiptRow {
+        at: moment(booked.booked_at, Some(&period.zone)),
+        issued_at: moment_if_other_day(booked.receipt.at, booked.booked_at, &period.zone),
+        ..row(&booked.receipt, Some(&period.zone))
+    };
+    view.rows = journal.receipts.iter().rev().take(ROWS_MAX).map(booked_row).collect();
     view.count = journal.receipts.len() as u64;
     (view.count > 0).then_some(view)
 }

@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 use std::collections::btree_map::{BTreeMap, Entry};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, CorrectEmail, CorrectionOption, GetOrdersWithOldCodes, GetReceipts, GetTicket, GroupId, InGroup,
+    BoughtView, CorrectEmail, CorrectionOption, GetBookedReceipts, GetOrdersWithOldCodes, GetTicket, GroupId, InGroup,
     OrderFilter, OrderId, OrderKey, OrderNote, OrderState, OrderView, OrganisationId, ReceiptFilter, RenameOrder,
     SeatId, ShardCommand, ShowtimeId, Timestamp, order_part,
 };
@@ -155,12 +155,12 @@ impl BackOfficeService {
         let mut filter =
             ReceiptFilter { organisation, showtime, until: Timestamp(u64::MAX), ..ReceiptFilter::default() };
         loop {
-            let page = self.ctx.cluster.read(InGroup(group, GetReceipts(filter))).await?;
-            let found = page.receipts.iter().find(|it| it.number.eq_ignore_ascii_case(text));
-            if found.is_some() || page.next.is_none() {
-                return Ok(found.map(|it| it.order));
+            let (page, next) = self.ctx.cluster.read(InGroup(group, GetBookedReceipts(filter))).await?;
+            let found = page.iter().find(|it| it.receipt.number.eq_ignore_ascii_case(text));
+            if found.is_some() || next.is_none() {
+                return Ok(found.map(|it| it.receipt.order));
             }
-            filter.before = page.next;
+            filter.before = next;
         }
     }
 

@@ -7,15 +7,15 @@ use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
 use crate::services::catalogue::venues::time_zone;
-use crate::services::payments::refund_routing::{OFFSET_METHOD, is_staff_method, tender_of};
+use crate::services::payments::refund_routing::{is_staff_method, tender_of};
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    BY_TRANSFER, BY_WRITE_OFF, Currency, GetLedger, InGroup, LedgerFilter, LedgerLine, Millis, Money, OrganisationId,
-    ShowtimeId, Timestamp, TransactionKind,
+    BY_OFFSET, BY_TRANSFER, BY_WRITE_OFF, Currency, GetMovements, InGroup, LedgerFilter, LedgerLine, Millis, Money,
+    MoneyMovement, OrganisationId, ShowtimeId, Timestamp, TransactionKind,
 };
 use vestibule_payments::bank::line_report::LineReport;
 use vestibule_payments::bank::payout::{self, Comparison, ParsedPayout, Row, Verdict};
@@ -59,7 +59,7 @@ pub(crate) struct Ledger {
     pub(crate) to: Date,
     pub(crate) zone: String,
     /// The oldest first.
-    pub(crate) lines: Vec<LedgerLine>,
+    pub(crate) movements: Vec<MoneyMovement>,
     pub(crate) titles: BTreeMap<ShowtimeId, String>,
 }
 
@@ -87,7 +87,7 @@ pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
         (TransactionKind::Payment, false) => "reversal",
         (TransactionKind::Refund, true) if is_staff_method(&line.payment_method) => "reversal",
         (TransactionKind::Refund, false) => "refund",
-        (TransactionKind::OutsideRefund, true) if line.payment_method == OFFSET_METHOD => "offset",
+        (TransactionKind::OutsideRefund, true) if line.payment_method == BY_OFFSET => "offset",
         (TransactionKind::Refund | TransactionKind::OutsideRefund, true) => "bounce",
         (TransactionKind::OutsideRefund, false) => "outsideRefund",
         (TransactionKind::Dispute, false) => "dispute",
@@ -110,19 +110,6 @@ pub(crate) fn ledger_line_reference(line: &LedgerLine) -> String {
     }
 }
 
-/// A bounce or a counter-entry has the opposite sign, so it reduces the sum that its first line increased.
-fn line_totals(line: &LedgerLine) -> Totals {
-    let amount = line.amount.amount;
-    let zero = Totals::default();
-    match line.kind {
-        // A write-off moves no money. The line that closes the debt counts nowhere.
-        _ if line.payment_method == BY_WRITE_OFF => Totals { written_off: (-amount).max(0), ..zero },
-        TransactionKind::Payment => Totals { gross: amount, ..zero },
-        TransactionKind::Refund => Totals { refunded: -amount, ..zero },
-        TransactionKind::Dispute | TransactionKind::OutsideRefund => Totals { withdrawn: -amount, ..zero },
-    }
-}
-
 /// The sums of some ledger lines in one currency.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct LedgerTotals {
@@ -134,6 +121,7 @@ pub(crate) struct LedgerTotals {
 
 fn ledger_totals(totals: Totals, currency: Currency) -> LedgerTotals {
     let Amounts { gross, refunded, withdrawn, net, .. } = Totals { written_off: 0, ..totals }.amounts(currency);
+    let net = Money { amount: net.amount.saturating_sub(withdrawn.amount), currency };
     let written_off = Money { amount: totals.written_off, currency };
     LedgerTotals { columns: [gross, refunded, withdrawn, net], written_off }
 }
@@ -147,9 +135,9 @@ impl Ledger {
     /// The sums by currency and payment method. The method `None` is the total across all methods.
     pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), LedgerTotals> {
         let mut sums = BTreeMap::<_, Totals>::new();
-        for line in &self.lines {
+        for MoneyMovement { line, .. } in &self.movements {
             for method in [None, Some(ledger_line_method(line))] {
-                *sums.entry((line.amount.currency, method)).or_default() += line_totals(line);
+                *sums.entry((line.amount.currency, method)).or_default() += Totals::of_line(line);
             }
         }
         sums.into_iter().map(|(key, totals)| (key, ledger_totals(totals, key.0))).collect()
@@ -159,10 +147,10 @@ impl Ledger {
     pub(crate) fn table(&self, language: Language) -> Table {
         let zone = time_zones::named(Some(&self.zone));
         let mut words = BTreeMap::new();
-        let rows = self.lines.iter().map(|line| {
+        let rows = self.movements.iter().map(|MoneyMovement { line, recorded_at }| {
             let local = time_zones::local(line.at, &zone).unwrap_or_default();
             let kind = ledger_line_kind(line);
-            let sums = ledger_totals(line_totals(line), line.amount.currency);
+            let sums = ledger_totals(Totals::of_line(line), line.amount.currency);
             let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
             let texts = [
                 local.strftime("%H:%M:%S").to_string(),
@@ -179,10 +167,9 @@ impl Ledger {
             ];
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
             let cells = cells.chain(sums.columns.map(Cell::Money)).chain(ids.map(Cell::Text));
-            cells.chain([Cell::Money(sums.written_off)]).collect()
+            cells.chain([Cell::Money(sums.written_off), Cell::Day(time_zones::day(*recorded_at, &zone))]).collect()
         });
-        let columns =
-            "day time method kind paid refunded withdrawn net currency order show reference id order-id written-off";
+        let columns = "day time method kind paid refunded withdrawn net currency order show reference id order-id written-off recorded-on";
         let mut heads = headers("ledger", columns, language);
         heads[1] += &format!(" ({})", self.zone);
         Table { rows: rows.collect(), heads, language }
@@ -215,11 +202,11 @@ impl BackOfficeService {
     pub(crate) async fn get_ledger(&self, caller: Caller, span: &LedgerSelection) -> Result<Ledger, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
         let LedgerPeriod { from, to, zone, start, until } = self.resolve_period(organisation, span).await?;
-        let mut lines = self.ledger_lines(organisation, start, until).await?;
-        lines.retain(|line| span.method.as_deref().is_none_or(|method| method == ledger_line_method(line)));
-        let showtimes: BTreeSet<ShowtimeId> = lines.iter().map(|line| line.showtime).collect();
+        let mut movements = self.money_movements(organisation, start, until).await?;
+        movements.retain(|it| span.method.as_deref().is_none_or(|method| method == ledger_line_method(&it.line)));
+        let showtimes: BTreeSet<ShowtimeId> = movements.iter().map(|it| it.line.showtime).collect();
         let titles = self.showtime_titles(showtimes).await;
-        Ok(Ledger { from, to, zone, lines, titles })
+        Ok(Ledger { from, to, zone, movements, titles })
     }
 
     /// The title and start of each showtime that can be read, for exports.
@@ -238,17 +225,17 @@ impl BackOfficeService {
 
     /// The ledger lines of the organisation's groups, oldest first. Fails if one is unreachable, because an incomplete ledger
     /// would mislead.
-    async fn ledger_lines(
+    async fn money_movements(
         &self,
         organisation: OrganisationId,
         from: Timestamp,
         until: Timestamp,
-    ) -> Result<Vec<LedgerLine>, ServiceError> {
+    ) -> Result<Vec<MoneyMovement>, ServiceError> {
         let of_group = async |group| {
             let mut filter = LedgerFilter { organisation, from, until, before: None };
             let mut lines = Vec::new();
             loop {
-                let (page, next) = self.ctx.cluster.read(InGroup(group, GetLedger(filter))).await?;
+                let (page, next) = self.ctx.cluster.read(InGroup(group, GetMovements(filter))).await?;
                 lines.extend(page);
                 filter.before = next;
                 if next.is_none() || lines.len() > LINES_MAX {
@@ -268,15 +255,7 @@ impl BackOfficeService {
                 ));
             }
         }
-        // An offset refund moves no money: it reclassifies an earlier withdrawal as a refund.
-        let counterpart = |line: &LedgerLine| {
-            let amount = Money { amount: -line.amount.amount, ..line.amount };
-            LedgerLine { kind: TransactionKind::OutsideRefund, amount, ..line.clone() }
-        };
-        lines.extend(
-            lines.iter().filter(|line| line.payment_method == OFFSET_METHOD).map(counterpart).collect::<Vec<_>>(),
-        );
-        lines.sort_by_key(|line| (line.at, line.order));
+        lines.sort_by_key(|it| (it.line.at, it.line.order));
         Ok(lines)
     }
 
@@ -293,7 +272,8 @@ impl BackOfficeService {
             || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
         let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
-        let mut ledger = self.ledger_lines(organisation, from, until).await?;
+        let movements = self.money_movements(organisation, from, until).await?;
+        let mut ledger: Vec<LedgerLine> = movements.into_iter().map(|it| it.line).collect();
         // Rows can match by order, and a provider never sees the money that an order moved at the counter, or a write-off.
         ledger.retain(|line| tender_of(&line.payment_method).is_none() && line.payment_method != BY_WRITE_OFF);
         self.ctx

@@ -1,300 +1,276 @@
-//! Splits an order's money into dated entries by price category, which add up to [`Totals::of_order`].
+//! Turns an order's movements into the rows of the sales report, which add up to [`Totals::of_order`].
+//!
+//! Movements are read in the order in which they were recorded, and a row depends only on those before it. A later movement
+//! therefore never changes the figures of an earlier one.
 
 use super::totals::Totals;
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
-use vestibule_engine::{Money, OrderView, PaymentOutcome, Timestamp};
-
-/// How many combinations of seats are tried for one refund.
-const SEARCH_STEPS_MAX: u32 = 1_000;
-
-/// Seat counts by category index.
-pub(super) type SeatCounts = BTreeMap<usize, i64>;
+use crate::common::time_zones;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_engine::{
+    BY_WRITE_OFF, Currency, MoneyMovement, OrderMovements, PaymentId, SaleCause, SaleChange, TicketCount, TicketGroup,
+    Timestamp, TransactionKind,
+};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum EntryKind {
     Sale,
     /// Money that bought nothing: a part payment, an overpayment or a late payment.
     Payment,
-    /// The difference between an order's payments and the seats that it has after an exchange.
     Exchange,
+    /// A payment that was undone or recalled, and the tickets that it had bought.
+    Reversal,
     Refund,
-    /// Listed under today's date until the refund is paid.
+    /// A refund that was not paid on the day on which it became due.
     RefundDue,
+    /// What a buyer owes after getting money back twice, or has since paid of that.
+    Shortfall,
     WriteOff,
+    Dispute,
+    OutsideRefund,
 }
 
-#[derive(Debug, Clone, Copy)]
+impl EntryKind {
+    /// The suffix of the translation key.
+    pub(super) fn as_str(self) -> &'static str {
+        match self {
+            Self::Sale => "sale",
+            Self::Payment => "payment",
+            Self::Exchange => "exchange",
+            Self::Reversal => "reversal",
+            Self::Refund => "refund",
+            Self::RefundDue => "refund-pending",
+            Self::Shortfall => "shortfall",
+            Self::WriteOff => "write-off",
+            Self::Dispute => "dispute",
+            Self::OutsideRefund => "outside-refund",
+        }
+    }
+
+    fn is_refund(self) -> bool {
+        matches!(self, Self::Refund | Self::RefundDue)
+    }
+}
+
+#[derive(Debug, Clone)]
 pub(super) struct Entry {
-    pub(super) at: Timestamp,
+    pub(super) days: Days,
     pub(super) kind: EntryKind,
-    pub(super) category: Option<usize>,
+    pub(super) tickets: Option<TicketGroup>,
     /// Negative for returned seats.
     pub(super) seats: i64,
     pub(super) totals: Totals,
 }
 
-/// An order with the prices that it was placed at.
-pub(super) struct PricedOrder<'a> {
-    pub(super) order: &'a OrderView,
-    pub(super) prices: &'a [Money],
-    /// Every seat that was paid for, including those in `returned`.
-    pub(super) sold: SeatCounts,
-    pub(super) returned: SeatCounts,
-    /// The amount and the seats of each refund, as the order recorded them from level 5 on.
-    pub(super) recorded: Vec<(i64, SeatCounts)>,
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Days {
+    pub(super) booked: Date,
+    pub(super) recorded: Date,
 }
 
-fn face_value(prices: &[Money], category: usize, seats: i64) -> i64 {
-    prices.get(category).map_or(0, |price| price.amount.saturating_mul(seats))
+/// A sale change with the money movement that caused it, or either of them alone.
+struct Step<'a> {
+    recorded_at: Timestamp,
+    money: Option<&'a MoneyMovement>,
+    change: Option<&'a SaleChange>,
 }
 
-impl PricedOrder<'_> {
-    pub(super) fn entries(&self, now: Timestamp) -> Vec<Entry> {
-        let totals = Totals::of_order(self.order);
-        let mut entries = self.payment_entries(totals);
-        let mut refunds: Vec<_> =
-            self.movements(true, totals.refunded).into_iter().map(|(at, it)| (at, EntryKind::Refund, it)).collect();
-        refunds.extend((totals.refund_due != 0).then_some((now, EntryKind::RefundDue, totals.refund_due)));
-        if refunds.is_empty() && !self.returned.is_empty() {
-            // Free seats are returned without money.
-            refunds.push((entries.first().map_or(now, |sale| sale.at), EntryKind::Refund, 0));
-        }
-        entries.extend(self.refund_entries(&refunds, totals));
-        entries.retain(|entry| entry.seats != 0 || entry.totals != Totals::default());
-        entries
-    }
-
-    /// The order's payments or refunds, oldest first. They add up to `sum` even if the order no longer lists them all.
-    fn movements(&self, are_refunds: bool, sum: i64) -> Vec<(Timestamp, i64)> {
-        let listed = self.order.payments.iter().filter(|it| {
-            (it.outcome, it.refund, it.amount.currency)
-                == (PaymentOutcome::Succeeded, are_refunds, self.order.total.currency)
-        });
-        let listed = listed.map(|it| (it.at, it.amount.amount));
-        let unlisted = listed.clone().fold(sum, |rest, (_, amount)| rest.saturating_sub(amount));
-        (unlisted != 0).then_some((self.order.placed_at, unlisted)).into_iter().chain(listed).collect()
-    }
-
-    fn sold_value(&self) -> i64 {
-        self.sold
-            .iter()
-            .map(|(&category, &seats)| face_value(self.prices, category, seats))
-            .fold(0, i64::saturating_add)
-    }
-
-    fn payment_entries(&self, totals: Totals) -> Vec<Entry> {
-        let mut payments = self.movements(false, totals.gross);
-        let price = self.sold_value();
-        // The sale is dated by the payment that completed it, and takes its price out of that payment.
-        let mut paid = 0_i64;
-        let completing = payments.iter().position(|&(_, amount)| amount == self.order.total.amount).or_else(|| {
-            payments.iter().position(|&(_, amount)| {
-                paid = paid.saturating_add(amount);
-                paid >= price
-            })
-        });
-        let sold_at = match completing.and_then(|index| payments.get_mut(index)) {
-            Some((at, amount)) => {
-                *amount -= price;
-                *at
-            }
-            None => {
-                payments.push((self.order.placed_at, -price));
-                self.order.placed_at
-            }
-        };
-
-        let sales = self.sold.iter().map(|(&category, &seats)| Entry {
-            at: sold_at,
-            kind: EntryKind::Sale,
-            category: Some(category),
-            seats,
-            totals: Totals { gross: face_value(self.prices, category, seats), ..Totals::default() },
-        });
-        let mut unallocated_left = totals.unallocated;
-        let others = payments.into_iter().rev().map(|(at, gross)| {
-            let unallocated = unallocated_left.min(gross).max(0);
-            unallocated_left -= unallocated;
-            let totals = Totals { gross, unallocated, ..Totals::default() };
-            Entry { at, kind: EntryKind::Payment, category: None, seats: 0, totals }
-        });
-        let mut others: Vec<Entry> = others.collect();
-        // After a reversal, the money for returned seats can be unallocated too.
-        if let Some(latest) = others.first_mut() {
-            latest.totals.unallocated += unallocated_left;
-        }
-        sales.chain(others.into_iter().rev()).collect()
-    }
-
-    fn refund_entries(&self, refunds: &[(Timestamp, EntryKind, i64)], totals: Totals) -> Vec<Entry> {
-        let amounts: Vec<i64> = refunds.iter().map(|&(.., amount)| amount).collect();
-        // A goodwill refund has a category only if the order has just one, and nothing else was paid.
-        let is_plain = self.sold.len() == 1 && totals.gross == self.sold_value();
-        let other = self.sold.keys().next().copied().filter(|_| is_plain);
-        let shares = self
-            .split_as_recorded(&amounts, other)
-            .unwrap_or_else(|| split_refunds(&amounts, &self.returned, self.prices, other));
-        let entries = refunds.iter().zip(shares).flat_map(|(&(at, kind, _), shares)| {
-            shares.into_iter().map(move |(category, Share { seats, amount })| {
-                let (refunded, refund_due) = if kind == EntryKind::Refund { (amount, 0) } else { (0, amount) };
-                Entry {
-                    at,
-                    kind,
-                    category,
-                    seats: -seats,
-                    totals: Totals { refunded, refund_due, ..Totals::default() },
-                }
-            })
-        });
-        entries.collect()
-    }
-
-    /// Assigns the recorded refunds to the payouts in order. `None` if the records do not explain all money and seats.
-    fn split_as_recorded(&self, payouts: &[i64], other: Option<usize>) -> Option<Vec<BTreeMap<Option<usize>, Share>>> {
-        let seats: i64 = self.recorded.iter().flat_map(|it| it.1.values()).sum();
-        if seats != self.returned.values().sum::<i64>()
-            || self.recorded.iter().map(|it| it.0).sum::<i64>() != payouts.iter().sum::<i64>()
-        {
-            return None;
-        }
-        let mut shares = vec![BTreeMap::<_, Share>::new(); payouts.len()];
-        let mut left = payouts.to_vec();
-        let mut at = 0;
-        let parts = self
-            .recorded
-            .iter()
-            .flat_map(|(amount, seats)| split_refunds(&[*amount], seats, self.prices, other))
-            .flatten();
-        for (category, Share { seats, mut amount }) in parts {
-            while amount > *left.get(at)? {
-                shares[at].entry(category).or_default().amount += left[at];
-                amount -= left[at];
-                at += 1;
-            }
-            let share = shares[at].entry(category).or_default();
-            share.amount += amount;
-            share.seats += seats;
-            left[at] -= amount;
-        }
-        Some(shares)
-    }
-}
-
-/// The part of a refund that belongs to one category.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-struct Share {
-    seats: i64,
+/// The part of a refund that is for one group of tickets, or for none.
+#[derive(Clone, Copy)]
+struct Share<'a> {
+    tickets: Option<&'a TicketGroup>,
     amount: i64,
 }
 
-/// Distributes the returned seats over an order's refunds, which are given oldest first. For refunds without a record
-/// of their seats, the amounts decide. Money beyond the price of the returned seats goes to the category `other`.
-fn split_refunds(
-    amounts: &[i64],
-    returned: &SeatCounts,
-    prices: &[Money],
-    other: Option<usize>,
-) -> Vec<BTreeMap<Option<usize>, Share>> {
-    let price = |category| face_value(prices, category, 1);
-    let mut stock: Vec<Stock> = returned
-        .iter()
-        .map(|(&category, &seats)| Stock {
-            category,
-            price: price(category),
-            seats,
-            value: face_value(prices, category, seats),
-        })
-        .collect();
-    stock.sort_by_key(|it| Reverse(it.price));
-    let mut shares = vec![BTreeMap::<_, Share>::new(); amounts.len()];
-    let mut rests = amounts.to_vec();
-
-    // Newest first, because a duplicate payment of the same amount is refunded as soon as it arrives.
-    for (rest, shares) in rests.iter_mut().zip(&mut shares).rev() {
-        let Some(counts) = exact_seats(&stock, *rest, &mut { SEARCH_STEPS_MAX }) else { continue };
-        for (stock, seats) in stock.iter_mut().zip(counts).filter(|(_, seats)| *seats > 0) {
-            shares.insert(Some(stock.category), stock.take(seats * stock.price));
-        }
-        *rest = 0;
-    }
-    // The other refunds pay for the remaining seats, the largest first. A seat counts where its price is complete.
-    let mut by_size: Vec<_> = rests.iter().copied().zip(&mut shares).filter(|(rest, _)| *rest != 0).collect();
-    by_size.sort_by_key(|(rest, _)| Reverse(*rest));
-    for (mut rest, shares) in by_size {
-        for stock in stock.iter_mut().filter(|stock| stock.value > 0) {
-            let share = stock.take(rest.clamp(0, stock.value));
-            rest -= share.amount;
-            shares.insert(Some(stock.category), share);
-        }
-        shares.entry(other).or_default().amount += rest;
-    }
-    // Seats are left if they were free, or if an earlier refund had already covered them.
-    if let Some(last) = shares.last_mut() {
-        stock.iter().for_each(|stock| last.entry(Some(stock.category)).or_default().seats += stock.seats);
-    }
-    shares.iter_mut().for_each(|shares| shares.retain(|_, share| *share != Share::default()));
-    shares
+#[derive(Default)]
+struct OrderEntries<'a> {
+    entries: Vec<Entry>,
+    /// The index of each refund entry, because a refund that is granted and paid on one day is one entry.
+    refunds: BTreeMap<(Days, Option<&'a TicketGroup>), usize>,
+    sold: BTreeSet<&'a TicketGroup>,
+    /// The refunds that are due, oldest first.
+    due: Vec<Share<'a>>,
+    paid_out: BTreeMap<PaymentId, Vec<Share<'a>>>,
 }
 
-/// The returned seats of one category that no refund has taken yet.
-struct Stock {
-    category: usize,
-    price: i64,
-    seats: i64,
-    /// The part of their price that no refund has covered.
-    value: i64,
-}
-
-impl Stock {
-    /// Covers `amount` of the value, and takes the seats that are then covered in full.
-    fn take(&mut self, amount: i64) -> Share {
-        self.value -= amount;
-        let left = self.value.saturating_add(self.price - 1).checked_div(self.price).unwrap_or(0);
-        Share { seats: std::mem::replace(&mut self.seats, left) - left, amount }
-    }
-}
-
-/// Finds how many seats of each stock cost exactly `amount`, preferring the first stocks.
-fn exact_seats(stock: &[Stock], amount: i64, steps: &mut u32) -> Option<Vec<i64>> {
-    let Some((first, others)) = stock.split_first() else { return (amount == 0).then(Vec::new) };
-    for seats in (0..=amount.checked_div(first.price).unwrap_or(0).min(first.seats)).rev() {
-        *steps = steps.checked_sub(1)?;
-        if let Some(mut counts) = exact_seats(others, amount - seats * first.price, steps) {
-            counts.insert(0, seats);
-            return Some(counts);
+/// The entries of an order's movements in its own currency.
+pub(super) fn order_entries(movements: &OrderMovements, currency: Currency, zone: &TimeZone) -> Vec<Entry> {
+    let mut all = OrderEntries::default();
+    for Step { recorded_at, money, change } in steps(movements, currency) {
+        let days = |at| Days { booked: time_zones::day(at, zone), recorded: time_zones::day(recorded_at, zone) };
+        let moved = money.map(|it| Totals::of_line(&it.line)).unwrap_or_default();
+        let moved_on = money.map(|it| days(it.line.at));
+        let changed_on = change.map(|it| days(it.at));
+        match (moved_on, changed_on) {
+            // An instalment that is imported after a later one is unallocated until the day of the sale.
+            (Some(moved_on), Some(changed_on)) if moved_on != changed_on => {
+                let waiting = moved.gross - moved.refunded;
+                all.add_step(moved_on, money, None, Totals { unallocated: waiting, ..moved });
+                all.add_step(changed_on, None, change, Totals { unallocated: -waiting, ..Totals::default() });
+            }
+            (Some(days), _) | (None, Some(days)) => all.add_step(days, money, change, moved),
+            (None, None) => {}
         }
     }
-    None
+    all.finish()
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use vestibule_engine::Currency;
+fn is_caused_by(change: &SaleChange, money: &MoneyMovement) -> bool {
+    let line = &money.line;
+    let is_entry = |id, kind| (line.id, line.kind) == (id, kind) && line.payment_method != BY_WRITE_OFF;
+    match change.cause {
+        SaleCause::Payment(Some(id)) | SaleCause::Exchange(Some(id)) => {
+            is_entry(id, TransactionKind::Payment) && !money.is_counter_entry()
+        }
+        SaleCause::Payout(id) => is_entry(id, TransactionKind::Refund) && !money.is_counter_entry(),
+        SaleCause::Reversal(id) => {
+            (is_entry(id, TransactionKind::Payment) || is_entry(id, TransactionKind::Refund))
+                && money.is_counter_entry()
+        }
+        SaleCause::Payment(None) | SaleCause::Exchange(None) | SaleCause::Refund | SaleCause::End => false,
+    }
+}
 
-    /// The categories cost 50, 20 and 0. Each share reads `category:seats:amount`.
-    fn split(amounts: &[i64], returned: &[(usize, i64)]) -> String {
-        let prices = [50, 20, 0].map(|amount| Money { amount, currency: Currency(*b"EUR") });
-        let refunds = split_refunds(amounts, &returned.iter().copied().collect(), &prices, None).into_iter();
-        let share = |(category, Share { seats, amount }): (Option<usize>, _)| {
-            format!("{}:{seats}:{amount}", category.map_or("-".to_owned(), |it| it.to_string()))
-        };
-        refunds.map(|shares| shares.into_iter().map(share).collect::<Vec<_>>().join(" ")).collect::<Vec<_>>().join(", ")
+fn steps(movements: &OrderMovements, currency: Currency) -> Vec<Step<'_>> {
+    let mut others: Vec<_> = movements.money.iter().filter(|it| it.line.amount.currency == currency).collect();
+    let mut steps = Vec::new();
+    for change in &movements.sales {
+        let money = others.iter().position(|it| is_caused_by(change, it)).map(|index| others.remove(index));
+        steps.push(Step { recorded_at: change.recorded_at, money, change: Some(change) });
+    }
+    steps.extend(others.into_iter().map(|it| Step { recorded_at: it.recorded_at, money: Some(it), change: None }));
+    // Within one millisecond, a refund is paid after whatever made it due.
+    steps.sort_by_key(|step| (step.recorded_at, step.money.is_some_and(|it| it.line.kind == TransactionKind::Refund)));
+    steps
+}
+
+/// The kind of the entry for what a step leaves after its tickets.
+fn kind_of_rest(money: Option<&MoneyMovement>, cause: Option<SaleCause>) -> EntryKind {
+    match (money.map(|it| it.line.kind), cause) {
+        _ if money.is_some_and(|it| it.line.payment_method == BY_WRITE_OFF) => EntryKind::WriteOff,
+        (Some(TransactionKind::Dispute), _) => EntryKind::Dispute,
+        (Some(TransactionKind::OutsideRefund), _) => EntryKind::OutsideRefund,
+        (Some(TransactionKind::Refund), _) | (_, Some(SaleCause::Payout(_))) => EntryKind::Refund,
+        (_, Some(SaleCause::Exchange(_))) => EntryKind::Exchange,
+        (_, Some(SaleCause::Refund | SaleCause::End)) => EntryKind::RefundDue,
+        (_, Some(SaleCause::Reversal(_))) => EntryKind::Reversal,
+        _ if money.is_some_and(MoneyMovement::is_counter_entry) => EntryKind::Reversal,
+        (Some(TransactionKind::Payment) | None, Some(SaleCause::Payment(_)) | None) => EntryKind::Payment,
+    }
+}
+
+impl<'a> OrderEntries<'a> {
+    /// `rest` starts as the money that moved, and each entry takes its part of it.
+    fn add_step(
+        &mut self,
+        days: Days,
+        money: Option<&MoneyMovement>,
+        change: Option<&'a SaleChange>,
+        mut rest: Totals,
+    ) {
+        let kind = kind_of_rest(money, change.map(|it| it.cause));
+        let shortfall = change.map_or(0, |it| it.shortfall);
+        rest.unallocated += change.map_or(0, |it| it.unallocated);
+        rest.refund_due = rest.gross + shortfall - rest.refunded - rest.unallocated - change.map_or(0, |it| it.kept);
+
+        match change {
+            Some(change) if change.cause == SaleCause::Refund => rest.refund_due -= self.grant_refund(days, change),
+            Some(change) => {
+                let kind = if kind == EntryKind::Payment { EntryKind::Sale } else { kind };
+                for TicketCount { group, count } in &change.tickets {
+                    let gross = group.price.saturating_mul(*count);
+                    self.sold.insert(group);
+                    self.push(days, kind, Some(group), *count, Totals { gross, ..Totals::default() });
+                    rest.gross -= gross;
+                }
+            }
+            None => {}
+        }
+        if let Some(payout) = money
+            && payout.line.kind == TransactionKind::Refund
+        {
+            for Share { tickets, amount } in self.pay_refund(payout.line.id, -rest.refund_due) {
+                let totals = Totals { refunded: amount, refund_due: -amount, ..Totals::default() };
+                self.push(days, EntryKind::Refund, tickets, 0, totals);
+                rest.refunded -= amount;
+                rest.refund_due += amount;
+            }
+        }
+        self.push(days, kind, None, 0, Totals { refund_due: 0, ..rest });
+        self.make_due(days, Share { tickets: None, amount: rest.refund_due }, 0);
+        self.push(days, EntryKind::Shortfall, None, 0, Totals { gross: shortfall, shortfall, ..Totals::default() });
     }
 
-    #[test]
-    fn each_refund_gets_the_seats_that_it_paid_for() {
-        assert_eq!(split(&[50, 50], &[(0, 2)]), "0:1:50, 0:1:50");
-        assert_eq!(split(&[50, 60], &[(0, 1), (1, 3)]), "0:1:50, 1:3:60");
-        assert_eq!(split(&[12, 70], &[(0, 1), (1, 1)]), "-:0:12, 0:1:50 1:1:20");
+    /// Spreads a refund over the tickets that it takes back. Returns the amount that has a group of tickets.
+    fn grant_refund(&mut self, days: Days, change: &'a SaleChange) -> i64 {
+        let mut left = -change.kept;
+        for TicketCount { group, count } in &change.tickets {
+            let amount = group.price.saturating_mul(-count).min(left);
+            self.make_due(days, Share { tickets: Some(group), amount }, *count);
+            left -= amount;
+        }
+        // A goodwill refund has a price category only if the order has just one.
+        if self.sold.len() == 1 {
+            self.make_due(days, Share { tickets: self.sold.first().copied(), amount: left }, 0);
+            left = 0;
+        }
+        -change.kept - left
     }
 
-    #[test]
-    fn inexact_refunds_keep_every_seat_and_amount() {
-        assert_eq!(split(&[62], &[(0, 1)]), "-:0:12 0:1:50");
-        assert_eq!(split(&[30, 20], &[(0, 1)]), "0:0:30, 0:1:20");
-        assert_eq!(split(&[0], &[(2, 2)]), "2:2:0");
-        assert_eq!(split(&[10], &[]), "-:0:10");
+    fn make_due(&mut self, days: Days, share: Share<'a>, seats: i64) {
+        let totals = Totals { refund_due: share.amount, ..Totals::default() };
+        self.push(days, EntryKind::RefundDue, share.tickets, seats, totals);
+        if share.amount > 0 {
+            self.due.push(share);
+        }
+    }
+
+    /// The shares that a payout of `amount` settles. A negative amount has bounced, and makes its shares due again.
+    fn pay_refund(&mut self, id: PaymentId, amount: i64) -> Vec<Share<'a>> {
+        if amount < 0 {
+            let shares = self.paid_out.remove(&id).unwrap_or_default();
+            self.due.extend(&shares);
+            return shares.into_iter().map(|it| Share { amount: -it.amount, ..it }).collect();
+        }
+        // A duplicate payment is refunded at once, even if an older refund is still due.
+        if let Some(exact) = self.due.iter().position(|it| it.amount == amount) {
+            self.due[..=exact].rotate_right(1);
+        }
+        let mut left = amount;
+        let mut shares = Vec::new();
+        self.due.retain_mut(|due| {
+            let amount = due.amount.min(left);
+            shares.extend((amount > 0).then_some(Share { amount, ..*due }));
+            left -= amount;
+            due.amount -= amount;
+            due.amount > 0
+        });
+        self.paid_out.insert(id, shares.clone());
+        shares
+    }
+
+    fn push(&mut self, days: Days, kind: EntryKind, tickets: Option<&'a TicketGroup>, seats: i64, totals: Totals) {
+        if seats == 0 && totals == Totals::default() {
+            return;
+        }
+        if kind.is_refund() {
+            let index = *self.refunds.entry((days, tickets)).or_insert(self.entries.len());
+            if let Some(earlier) = self.entries.get_mut(index) {
+                earlier.seats += seats;
+                earlier.totals += totals;
+                return;
+            }
+        }
+        self.entries.push(Entry { days, kind, tickets: tickets.cloned(), seats, totals });
+    }
+
+    fn finish(mut self) -> Vec<Entry> {
+        self.entries.retain(|entry| entry.seats != 0 || entry.totals != Totals::default());
+        for entry in self.entries.iter_mut().filter(|entry| entry.kind.is_refund()) {
+            let is_pending = entry.totals.refunded == 0 && entry.totals.refund_due != 0;
+            entry.kind = if is_pending { EntryKind::RefundDue } else { EntryKind::Refund };
+        }
+        self.entries
     }
 }

@@ -4,9 +4,12 @@ use super::service::BackOfficeService;
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use std::ops::{Add, AddAssign};
-use vestibule_engine::{Currency, GetWriteOffs, Money, OrderState, OrderView, Report, ShowtimeId};
+use vestibule_engine::{
+    BY_WRITE_OFF, Currency, GetWithdrawn, GetWriteOffs, LedgerLine, Money, OrderState, OrderView, Report, ShowtimeId,
+    TransactionKind,
+};
 
-/// Amounts of one currency, in minor units. Everything else is a part of `gross`, and the parts do not overlap.
+/// Amounts of one currency, in minor units. Everything else is a part of `gross`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Totals {
     /// All money received, less reversed transfers.
@@ -17,10 +20,12 @@ pub(crate) struct Totals {
     pub(crate) refund_due: i64,
     /// Part payments of orders that still await the rest.
     pub(crate) unallocated: i64,
-    /// Lost to disputes and external refunds. Only the ledger knows these.
+    /// Lost to disputes and refunds at the provider. These stand beside net sales, and are not deducted from them.
     pub(crate) withdrawn: i64,
     /// Shortfalls that were written off.
     pub(crate) written_off: i64,
+    /// Shortfalls, written off or not, which `gross` includes although no money is there. Only the sales report lists them.
+    pub(crate) shortfall: i64,
 }
 
 /// [`Totals`] in their currency, with the amount that the organisation keeps.
@@ -32,6 +37,7 @@ pub(crate) struct Amounts {
     pub(crate) unallocated: Money,
     pub(crate) withdrawn: Money,
     pub(crate) written_off: Money,
+    pub(crate) shortfall: Money,
     pub(crate) net: Money,
 }
 
@@ -46,10 +52,22 @@ impl Totals {
         Self { gross, refunded, refund_due: owed - unallocated, unallocated, ..Self::default() }
     }
 
+    /// What a ledger line adds. A bounce or a counter-entry has the opposite sign, so it reduces the sum of its first line.
+    pub(super) fn of_line(line: &LedgerLine) -> Self {
+        let amount = line.amount.amount;
+        let zero = Self::default();
+        match line.kind {
+            // A write-off moves no money. The line that closes the debt counts nowhere.
+            _ if line.payment_method == BY_WRITE_OFF => Self { written_off: (-amount).max(0), ..zero },
+            TransactionKind::Payment => Self { gross: amount, ..zero },
+            TransactionKind::Refund => Self { refunded: -amount, ..zero },
+            TransactionKind::Dispute | TransactionKind::OutsideRefund => Self { withdrawn: -amount, ..zero },
+        }
+    }
+
     pub(crate) fn amounts(self, currency: Currency) -> Amounts {
-        let Self { gross, refunded, refund_due, unallocated, withdrawn, written_off } = self;
-        let net =
-            [refunded, refund_due, unallocated, withdrawn, written_off].into_iter().fold(gross, i64::saturating_sub);
+        let Self { gross, refunded, refund_due, unallocated, withdrawn, written_off, shortfall } = self;
+        let net = [refunded, refund_due, unallocated, written_off].into_iter().fold(gross, i64::saturating_sub);
         let money = |amount| Money { amount, currency };
         Amounts {
             gross: money(gross),
@@ -58,6 +76,7 @@ impl Totals {
             unallocated: money(unallocated),
             withdrawn: money(withdrawn),
             written_off: money(written_off),
+            shortfall: money(shortfall),
             net: money(net),
         }
     }
@@ -81,6 +100,7 @@ impl Add for Totals {
             unallocated: self.unallocated.saturating_add(more.unallocated),
             withdrawn: self.withdrawn.saturating_add(more.withdrawn),
             written_off: self.written_off.saturating_add(more.written_off),
+            shortfall: self.shortfall.saturating_add(more.shortfall),
         }
     }
 }
@@ -112,9 +132,18 @@ impl BackOfficeService {
         let unallocated = unallocated.min(owed);
         let gross = report.captured.amount;
         let refunded = report.refunded.amount;
-        let write_offs = self.ctx.cluster.read(GetWriteOffs(id)).await?;
+        let (write_offs, withdrawn) =
+            futures::try_join!(self.ctx.cluster.read(GetWriteOffs(id)), self.ctx.cluster.read(GetWithdrawn(id)))?;
         let written_off = write_offs.iter().fold(0, |sum: i64, it| sum.saturating_add(it.amount));
-        let totals = Totals { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0, written_off };
+        let totals = Totals {
+            gross,
+            refunded,
+            refund_due: owed - unallocated,
+            unallocated,
+            withdrawn,
+            written_off,
+            shortfall: 0,
+        };
         let amounts = totals.amounts(report.captured.currency);
         Ok((report, amounts))
     }

@@ -3,15 +3,15 @@
 use super::card_payments::payment_id;
 use super::payment_polling::PollAction;
 use super::providers::provider_payment;
-use super::refund_routing::{OFFSET_METHOD, RefundRoute, Withdrawn};
+use super::refund_routing::{RefundRoute, Withdrawn};
 use super::service::PaymentService;
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use std::time::Duration;
 use vestibule_engine::TransactionState::{Done, Ended, Pending};
 use vestibule_engine::{
-    Millis, Money, MoneyView, NoteWithdrawal, OrderId, PaymentId, Refusal, RequestId, ReverseEntry, ShardCommand,
-    Timestamp, TransactionKind,
+    BY_OFFSET, Millis, Money, MoneyView, NoteWithdrawal, OrderId, PaymentId, Refusal, RequestId, ReverseEntry,
+    ShardCommand, Timestamp, TransactionKind,
 };
 use vestibule_payments::{Account, Cause, ReturnState};
 
@@ -152,7 +152,7 @@ impl PaymentService {
                 .payment_history
                 .transactions
                 .iter()
-                .filter(|it| it.payment_method == OFFSET_METHOD && it.state == Done);
+                .filter(|it| it.payment_method == BY_OFFSET && it.state == Done);
             let Some(stale) = offsets.rfind(|it| Withdrawn::of(&view, it.amount.currency).not_offset < 0) else {
                 return Ok(view);
             };

@@ -2,14 +2,14 @@
 
 use super::poll_schedule;
 use super::providers::provider_payment;
-use super::refund_routing::{OFFSET_METHOD, RefundRoute, Withdrawn, is_counter_payment, successful_payments};
+use super::refund_routing::{RefundRoute, Withdrawn, is_counter_payment, successful_payments};
 use super::service::PaymentService;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::ServiceError;
 use crate::common::metrics::ReconcileOutcome;
 use vestibule_engine::TransactionState::{Done, Ended, Open, Pending};
 use vestibule_engine::{
-    CompareAndSwapMemo, DueRefund, MEMO_LEN_MAX, Money, MoneyView, NoteTransaction, OpenRefund, PaymentId,
+    BY_OFFSET, CompareAndSwapMemo, DueRefund, MEMO_LEN_MAX, Money, MoneyView, NoteTransaction, OpenRefund, PaymentId,
     PaymentOutcome, RecordOwnRefund, RecordRefund, RequestId, ShardCommand, Transaction,
 };
 use vestibule_payments::{Cause, ProviderError, ProviderRefundRequest, Return, ReturnState};
@@ -44,7 +44,7 @@ impl PaymentService {
         amount: Money,
     ) -> Result<bool, ServiceError> {
         let order = view.order.order;
-        let payment_method = OFFSET_METHOD.to_owned();
+        let payment_method = BY_OFFSET.to_owned();
         let at = self.ctx.clock.now();
         let record = ShardCommand::RecordOwnRefund(RecordOwnRefund {
             order,

@@ -4,14 +4,10 @@ use super::card_payments::payment_id;
 use super::service::PaymentService;
 use vestibule_engine::TransactionState::{Done, Ended, Failed, Open, Pending};
 use vestibule_engine::{
-    BY_TRANSFER, Currency, DueRefund, Millis, Money, MoneyView, OrderState, OrganisationId, PaymentId, PaymentOutcome,
-    PaymentView, REFUND_ATTEMPTS_MAX, Tender, Transaction, TransactionKind,
+    BY_OFFSET, BY_TRANSFER, Currency, DueRefund, Millis, Money, MoneyView, OrderState, OrganisationId, PaymentId,
+    PaymentOutcome, PaymentView, REFUND_ATTEMPTS_MAX, Tender, Transaction, TransactionKind,
 };
 use vestibule_payments::Account;
-
-/// The payment method of a refund that moves no money, because a dispute or a refund in the provider's dashboard
-/// already returned it.
-pub(crate) const OFFSET_METHOD: &str = "offset";
 
 /// How long a refund may go unaccepted by the provider before it is flagged to staff.
 const UNANSWERED_AFTER: Millis = Millis(10 * 60 * 1_000);
@@ -117,9 +113,8 @@ fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64
     let mut left: Vec<(PaymentId, i64)> =
         all.clone().filter(|it| !it.refund).map(|it| (it.payment, it.amount.amount - gone(it.payment))).collect();
     // Manual refunds and refunds of card tokens name no payment. Each is deducted first from the payments of its own kind.
-    let unallocated = all.filter(|it| {
-        it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.payment_method != OFFSET_METHOD)
-    });
+    let unallocated = all
+        .filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.payment_method != BY_OFFSET));
     let is_manual = |it: &PaymentView| known(it.payment).is_some_and(|it| is_staff_method(&it.payment_method));
     for are_manual in [false, true] {
         let mut rest: i64 =
@@ -157,7 +152,7 @@ impl Withdrawn {
         };
         Self {
             not_offset: sum(|it| Self::counts(it) && it.state == Done)
-                - sum(|it| it.payment_method == OFFSET_METHOD && it.state == Done),
+                - sum(|it| it.payment_method == BY_OFFSET && it.state == Done),
             pending: sum(|it| Self::counts(it) && it.is_under_way()),
         }
     }
@@ -213,10 +208,10 @@ impl PaymentService {
         let withdrawn = Withdrawn::of(view, due.amount.currency);
         let money = |amount| Money { amount, ..due.amount };
         if withdrawn.not_offset > 0 {
-            let offsets = view.payment_history.transactions.iter().filter(|it| it.payment_method == OFFSET_METHOD);
+            let offsets = view.payment_history.transactions.iter().filter(|it| it.payment_method == BY_OFFSET);
             let before: i64 =
                 offsets.filter(|it| it.amount.currency == due.amount.currency).map(|it| it.amount.amount).sum();
-            let id = payment_id(view.order.order, &format!("{OFFSET_METHOD}\0{before}{}", due.amount.currency));
+            let id = payment_id(view.order.order, &format!("{BY_OFFSET}\0{before}{}", due.amount.currency));
             return RefundRoute::Offset(id, money(withdrawn.not_offset.min(owed)));
         }
         let payable = owed - withdrawn.pending;

@@ -11,8 +11,8 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
-    Currency, GetReceipts, GroupId, InGroup, Money, ReceiptFilter, ReceiptKind, ShowtimeId, TaxRate, TaxReceipt,
-    TaxTotal,
+    BookedReceipt, Currency, GetBookedReceipts, GroupId, InGroup, Money, ReceiptFilter, ReceiptKind, ShowtimeId,
+    TaxRate, TaxTotal,
 };
 use vestibule_web::Language;
 
@@ -21,8 +21,8 @@ const DOCUMENTS_MAX: usize = 200_000;
 
 pub(crate) struct ReceiptJournal {
     pub(crate) period: LedgerPeriod,
-    /// The documents without their lines, oldest first.
-    pub(crate) receipts: Vec<TaxReceipt>,
+    /// The documents without their lines, by booking time.
+    pub(crate) receipts: Vec<BookedReceipt>,
 }
 
 /// The net, tax and gross amounts.
@@ -38,9 +38,10 @@ pub(crate) fn rate_text(rate: TaxRate, language: Language) -> String {
 impl ReceiptJournal {
     /// The sums by currency and rate.
     pub(crate) fn totals(&self) -> Vec<(Currency, TaxTotal)> {
-        let currencies: BTreeSet<Currency> = self.receipts.iter().map(|it| it.currency).collect();
+        let receipts = || self.receipts.iter().map(|it| &it.receipt);
+        let currencies: BTreeSet<Currency> = receipts().map(|it| it.currency).collect();
         let of_currency = |currency: Currency| {
-            let taxes = self.receipts.iter().filter(|it| it.currency == currency).flat_map(|it| &it.taxes);
+            let taxes = receipts().filter(|it| it.currency == currency).flat_map(|it| &it.taxes);
             TaxTotal::sum(taxes).into_iter().map(move |total| (currency, total))
         };
         currencies.into_iter().flat_map(of_currency).collect()
@@ -51,8 +52,8 @@ impl ReceiptJournal {
         let zone = time_zones::named(Some(&self.period.zone));
         let [sale, credit_note] = ["kind-receipt", "kind-creditNote"].map(|key| export_text("receipts", key, language));
         let mut rows = Vec::new();
-        for receipt in &self.receipts {
-            let local = time_zones::local(receipt.at, &zone).unwrap_or_default();
+        for BookedReceipt { booked_at, receipt } in &self.receipts {
+            let local = time_zones::local(*booked_at, &zone).unwrap_or_default();
             for total in &receipt.taxes {
                 let before = [
                     local.strftime("%H:%M:%S").to_string(),
@@ -69,10 +70,11 @@ impl ReceiptJournal {
                 let cells = std::iter::once(Cell::Day(local.date())).chain(before.map(Cell::Text));
                 let cells = cells.chain([Cell::Rate(total.rate)]);
                 let cells = cells.chain(tax_columns(receipt.currency, total).map(Cell::Money));
-                rows.push(cells.chain(after.map(Cell::Text)).collect());
+                let issued_on = Cell::Day(time_zones::day(receipt.at, &zone));
+                rows.push(cells.chain(after.map(Cell::Text)).chain([issued_on]).collect());
             }
         }
-        let columns = "day time number kind rate net tax gross currency order show corrects order-id";
+        let columns = "day time number kind rate net tax gross currency order show corrects order-id issued-on";
         let mut heads = headers("receipts", columns, language);
         heads[1] += &format!(" ({})", self.period.zone);
         Table { heads, rows, language }
@@ -101,26 +103,32 @@ impl ReceiptService {
                 return Err(out_of_bounds("from", reason));
             }
         }
-        receipts.sort_by_key(|it| (it.at, it.showtime, it.series, it.sequence));
+        receipts.sort_by_key(|BookedReceipt { booked_at, receipt }| {
+            (*booked_at, receipt.showtime, receipt.series, receipt.sequence)
+        });
         Ok(ReceiptJournal { period, receipts })
     }
 
     /// The titles that an export shows.
     pub(crate) async fn journal_titles(&self, journal: &ReceiptJournal) -> BTreeMap<ShowtimeId, String> {
-        let showtimes: BTreeSet<ShowtimeId> = journal.receipts.iter().map(|it| it.showtime).collect();
+        let showtimes: BTreeSet<ShowtimeId> = journal.receipts.iter().map(|it| it.receipt.showtime).collect();
         self.back_office.showtime_titles(showtimes).await
     }
 
-    async fn read_receipts(&self, group: GroupId, mut filter: ReceiptFilter) -> Result<Vec<TaxReceipt>, ServiceError> {
+    async fn read_receipts(
+        &self,
+        group: GroupId,
+        mut filter: ReceiptFilter,
+    ) -> Result<Vec<BookedReceipt>, ServiceError> {
         let mut receipts = Vec::new();
         loop {
-            let page = self.ctx.cluster.read(InGroup(group, GetReceipts(filter))).await?;
-            for mut receipt in page.receipts {
-                receipt.lines = Vec::new();
-                receipts.push(receipt);
+            let (page, next) = self.ctx.cluster.read(InGroup(group, GetBookedReceipts(filter))).await?;
+            for mut booked in page {
+                booked.receipt.lines = Vec::new();
+                receipts.push(booked);
             }
-            filter.before = page.next;
-            if page.next.is_none() || receipts.len() > DOCUMENTS_MAX {
+            filter.before = next;
+            if next.is_none() || receipts.len() > DOCUMENTS_MAX {
                 return Ok(receipts);
             }
         }

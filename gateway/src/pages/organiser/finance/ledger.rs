@@ -1,5 +1,6 @@
 //! The finance page: an organisation's ledger, outstanding refunds and payment accounts.
 
+use super::credit_rows::credit_list_view;
 use crate::common::error::ServiceError;
 use crate::common::list_error::ListError;
 use crate::http::extract::Query;
@@ -10,7 +11,7 @@ use crate::pages::organiser::profile_form::{normalise_profile, profile_fields, r
 use crate::pages::organiser::stats::outstanding;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
-use crate::pages::shared::receipt_views::journal_view;
+use crate::pages::shared::receipt_views::{journal_view, moment_if_other_day};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::{moment, money};
@@ -25,7 +26,7 @@ use http::StatusCode;
 use std::collections::BTreeSet;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{BY_TRANSFER, BY_WRITE_OFF, LedgerLine};
+use vestibule_engine::{BY_TRANSFER, BY_WRITE_OFF, MoneyMovement};
 use vestibule_payments::bank::statement::{BadFile, EntryPart, Expected, LINES_MAX, StatementError};
 use vestibule_web::PageView;
 use vestibule_web::views::{
@@ -36,6 +37,8 @@ use vestibule_web::views::{
 pub(super) const PATH: &str = "/organiser/money";
 /// Maximum number of ledger entries shown, and of debts.
 const ROWS_MAX: usize = 100;
+/// How many unmatched credits are shown. The others are on a page of their own.
+const CREDITS_SHOWN: u32 = 5;
 
 /// The filters and form errors to show on the page.
 #[derive(Default)]
@@ -205,6 +208,7 @@ async fn render_ledger(
             written_off: money(it.written_off),
         })
         .collect();
+    let credits = with_retry(|| app.bank_transfers.list_credits(caller, true, None, CREDITS_SHOWN)).await?;
     let are_refunds_paused = with_retry(|| app.payments.restore.are_refunds_paused()).await?;
     let unmatched_payments = unmatched
         .into_iter()
@@ -230,6 +234,7 @@ async fn render_ledger(
         outstanding,
         are_refunds_paused,
         unmatched_payments,
+        credits: credit_list_view(credits, true),
         shortfalls,
     };
     render_finance_page(caller, visit, if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }, view)
@@ -244,8 +249,9 @@ fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> 
     let mut query = form_urlencoded::Serializer::new(String::new());
     query.extend_pairs([("from", ledger.from.to_string()), ("to", ledger.to.to_string())]);
     query.extend_pairs(method.map(|method| ("way", method)));
-    let row = |line: &LedgerLine| MoneyRow {
+    let row = |MoneyMovement { line, recorded_at }: &MoneyMovement| MoneyRow {
         at: moment(line.at, Some(&ledger.zone)),
+        recorded_at: moment_if_other_day(*recorded_at, line.at, &ledger.zone),
         kind: ledger_line_kind(line),
         state: "done",
         method: ledger_line_method(line).to_owned(),
@@ -264,7 +270,7 @@ fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> 
         sums: sums.collect(),
         written_off,
         methods,
-        rows: ledger.lines.iter().rev().take(ROWS_MAX).map(row).collect(),
-        count: ledger.lines.len() as u64,
+        rows: ledger.movements.iter().rev().take(ROWS_MAX).map(row).collect(),
+        count: ledger.movements.len() as u64,
     }
 }
