@@ -14,20 +14,22 @@ function code(lineId, generation) {
 /**
  * A door whose list is too old to know of any transfer or refund. Returns a function that scans a code, and takes the
  * server's verdict if the door is online.
+ * @param {Store} [store]
  */
-async function openDoor() {
-  const door = new Door("s", await Store.open(crypto.randomUUID()), () => {});
+async function openDoor(store = new Store(crypto.randomUUID())) {
+  const door = new Door("s", store, () => {});
+  await door.load();
   door.list = /** @type {any} */ ({ keys: new Map(), windowsOf: () => [], hasWindowEnded: () => false, check: async () => ({ result: "valid", isInside: false }) });
   return async (/** @type {string} */ code, verdict = "") => {
     door.state = verdict ? "online" : "offline";
-    door.call = async () => verdict ? { ok: true, body: { result: verdict }, tag: "", date: Date.now() } : null;
+    door.call = async () => verdict ? { status: 200, ok: true, body: { result: verdict }, tag: "", date: Date.now() } : null;
     return (await door.scan({ code, action: "in" })).result.result;
   };
 }
 
-await test("an offline door admits one guest for all codes of a pass", async () => {
+await test("an offline door admits each code of a pass once, and no older one", async () => {
   const scan = await openDoor();
-  equal([await scan(code(1, 2)), await scan(code(1, 1)), await scan(code(1, 3))], ["valid", "replaced", "alreadyUsed"]);
+  equal([await scan(code(1, 2)), await scan(code(1, 1)), await scan(code(1, 3)), await scan(code(1, 3))], ["valid", "replaced", "valid", "alreadyUsed"]);
   equal(await scan(code(2, 1)), "valid");
 });
 
@@ -36,6 +38,24 @@ await test("an offline door remembers the server's refusals", async () => {
   await scan(code(1, 1), "replaced");
   await scan(code(2, 1), "void");
   equal([await scan(code(1, 1)), await scan(code(1, 2)), await scan(code(2, 1))], ["replaced", "valid", "void"]);
+});
+
+await test("a door keeps the marks of the previous release", async () => {
+  const store = await Store.open(crypto.randomUUID());
+  await store.write((table) => table("marks").put({ pass: "0,0,1", generation: 1, code: code(1, 1), nonce: "1", isInside: true, door: "North", syncedAt: 1 }));
+  const scan = await openDoor(store);
+  equal(await scan(code(1, 1)), "alreadyUsed");
+});
+
+await test("a working scanner takes a new key only if the server accepts it", async () => {
+  const door = new Door("s", await Store.open(crypto.randomUUID()), () => {});
+  await door.pair("North", "first");
+  const outcomes = [];
+  for (const status of [0, 401, 200]) {
+    door.request = async () => ({ status, ok: status === 200, body: {}, tag: "", date: 0 });
+    outcomes.push(`${await door.pair("South", "second")} ${door.name} ${door.key}`);
+  }
+  equal(outcomes, ["offline North first", "refused North first", "paired South second"]);
 });
 
 await test("the offline list names the type of a pass, also after a transfer", async () => {

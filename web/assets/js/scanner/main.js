@@ -3,7 +3,9 @@
 
 import { get } from "../api.js";
 import { all, one } from "../dom.js";
+import { clearAfterSignOut } from "../sign-out.js";
 import { number, text } from "../texts.js";
+import { keepAwake } from "../wake-lock.js";
 import { Camera } from "./camera.js";
 import { Door } from "./door.js";
 import { signal, unlockSound } from "./feedback.js";
@@ -36,7 +38,6 @@ let previousScan = Promise.resolve();
 /** @type {boolean | undefined} */
 let isPageStored;
 let hideTimer = 0;
-let isAwake = false;
 
 /** A time of day at the venue. @param {string | number} at */
 function clock(at) {
@@ -55,7 +56,7 @@ function create(tag, ...children) {
   return made;
 }
 
-const hasAccess = () => Boolean(door.key || door.list || door.state === "online");
+const hasAccess = () => door.hasAccess();
 
 function warning() {
   if (door.syncError) return text("sync-failed", { reason: door.syncError });
@@ -66,12 +67,21 @@ function warning() {
   return isPageStored === false ? text("not-stored") : "";
 }
 
+/** Removes the names that are on screen when the device loses its access. */
+function forgetAttendees() {
+  dialog("search").close();
+  element("verdict-name").replaceChildren();
+  undoable = null;
+}
+
 function render() {
+  if (!hasAccess()) forgetAttendees();
   const isReady = hasAccess() && door.name !== "";
   write("door-title", isReady ? door.name : text("title"));
   write("counts", door.counts ? text("counts", { inside: number(door.counts.inside), sold: number(door.counts.sold) }) : "");
   write("connection", text(door.state) + (door.pending ? ` · ${text("pending", { count: number(door.pending) })}` : ""));
   write("warning", warning());
+  write("stranded-head", text("stranded", { count: number(door.pending) }));
   write("open-conflicts", text("conflicts", { count: number(door.conflicts.length) }));
   element("connection").dataset.state = door.state;
   element("connection").className = door.state === "online" ? "badge on" : "badge";
@@ -80,6 +90,7 @@ function render() {
   element("finder").classList.toggle("live", camera.track !== null);
   const shown = {
     "unpaired": !hasAccess() && door.state !== "connecting",
+    "stranded": door.pending > 0,
     "door-form": hasAccess() && !door.name,
     "start-camera": !camera.track && (isReady || !hasAccess()),
     "controls": isReady,
@@ -94,6 +105,7 @@ function render() {
 function hideVerdict() {
   element("verdict").hidden = true;
   element("verdict-valid").replaceChildren();
+  element("other-scanner").hidden = true;
   document.body.className = "door";
 }
 
@@ -158,24 +170,54 @@ function record(wish) {
 
 const mode = () => isPressed("mode-out") ? "out" : "in";
 
-/** Pairs this device if the text is a pairing link of this site. @param {string} link */
-async function pair(link) {
-  if (!link.startsWith(`${location.origin}/door/`)) return;
+/** The door and the key in a pairing link of this site. @param {string} link */
+function parsePairingLink(link) {
+  if (!link.startsWith(`${location.origin}/door/`)) return null;
   const url = new URL(link);
-  if (url.pathname !== location.pathname) return location.assign(url);
   const fields = new URLSearchParams(url.hash.slice(1));
-  const [key, name] = [fields.get("key"), fields.get("door")];
-  if (!key || !name) return;
-  history.replaceState(null, "", location.pathname + location.search);
-  await door.configure(name, key);
+  const key = fields.get("key");
+  const name = fields.get("door");
+  return key && name ? { url, key, name } : null;
+}
+
+/** Shows the outcome of a pairing, in other colours than a valid ticket. @param {string} outcome @param {string} name */
+function showPairing(outcome, name) {
+  const isPaired = outcome === "paired";
+  showVerdict("out", { result: isPaired ? "valid" : "failed" }, false);
+  element("verdict").dataset.result = `pairing-${outcome}`;
+  element("verdict-title").textContent = text(isPaired ? "pairing-paired" : "pairing-failed");
+  element("verdict-reason").textContent = isPaired ? name : text(`pairing-${outcome}`);
+}
+
+/** @param {NonNullable<ReturnType<typeof parsePairingLink>>} link */
+async function pair({ url, key, name }) {
+  const wasScanning = hasAccess();
+  hideVerdict();
+  if (url.pathname !== location.pathname) {
+    if (!wasScanning) return location.assign(url);
+    // A guest could show such a code, so staff must choose to leave. Only this page syncs this performance's scans.
+    showPairing(door.pending ? "unsynced" : "other", name);
+    element("other-scanner").setAttribute("href", url.href);
+    element("other-scanner").hidden = door.pending > 0;
+    return;
+  }
+  if (location.hash) history.replaceState(null, "", location.pathname + location.search);
+  const outcome = await door.pair(name, key);
+  if (wasScanning) showPairing(outcome, name);
   door.sync();
+}
+
+/** Pairs this device if the text is a pairing link, and returns whether it is. @param {string} link */
+function tryPairing(link) {
+  const parsed = parsePairingLink(link);
+  if (parsed) previousScan = previousScan.then(() => pair(parsed)).catch(console.error);
+  return parsed !== null;
 }
 
 /** @param {string} code */
 function onCode(code) {
   // An installed app on an iPhone does not share Safari's storage, so it scans the pairing code itself.
-  if (!hasAccess()) pair(code);
-  else if (door.name) record({ code: code.toUpperCase(), action: mode() });
+  if (!tryPairing(code) && hasAccess() && door.name) record({ code: code.toUpperCase(), action: mode() });
 }
 
 /** @param {string} code */
@@ -184,15 +226,6 @@ function onCameraCode(code) {
   for (const [other, at] of seenAt) if (now - at > REPEAT_MS) seenAt.delete(other);
   if (!seenAt.has(code) && !one("dialog[open]")) onCode(code);
   seenAt.set(code, now);
-}
-
-/** Browsers release the lock whenever the page is hidden, and some grant it only after a gesture. */
-async function keepAwake() {
-  if (isAwake || document.hidden) return;
-  isAwake = true;
-  const lock = await navigator.wakeLock?.request("screen").catch(() => null);
-  isAwake = Boolean(lock);
-  lock?.addEventListener("release", () => isAwake = false);
 }
 
 async function startCamera() {
@@ -207,7 +240,7 @@ async function startCamera() {
 
 async function search() {
   const wanted = input("search-text").value;
-  if (decodeCode(wanted.toUpperCase())) {
+  if (decodeCode(wanted.toUpperCase()) || parsePairingLink(wanted)) {
     // A hand scanner has typed into the field.
     dialog("search").close();
     return onCode(wanted);
@@ -268,13 +301,21 @@ function listenToControls() {
   listenToHandScanner(onCode);
 }
 
+async function sync() {
+  // The page after a sign-out in another tab may never have loaded.
+  await clearAfterSignOut().catch(console.warn);
+  await door.sync();
+}
+
 async function main() {
+  await clearAfterSignOut().catch(console.warn);
   door = new Door(showtime, await Store.open(showtime, former.split(" ")), render);
   await door.load().catch(console.warn);
-  await pair(location.href);
+  tryPairing(location.href);
+  await previousScan;
   listenToControls();
-  addEventListener("hashchange", () => pair(location.href));
-  addEventListener("online", () => door.sync());
+  addEventListener("hashchange", () => tryPairing(location.href));
+  addEventListener("online", sync);
   // Phones stop the camera while the page is hidden.
   let wasFilming = false;
   document.addEventListener("visibilitychange", () => {
@@ -283,7 +324,7 @@ async function main() {
       camera.stop();
     } else if (wasFilming) startCamera();
   });
-  setInterval(() => door.sync(), SYNC_INTERVAL_MS);
+  setInterval(sync, SYNC_INTERVAL_MS);
   door.sync();
   isPageStored = await storePage().catch(() => false);
   render();

@@ -27,10 +27,19 @@ export function decodeCode(code) {
   return bytes[0] === 1 ? bytes : null;
 }
 
+/** @param {string} digits */
+const fromBase32 = (digits) => [...digits].reduce((value, digit) => value * 32n + BigInt(BASE32.indexOf(digit)), 0n);
+
 /** Identifies the pass that a code claims to belong to. All codes of one pass share `pass`. @param {string | undefined} code */
 export function identify(code) {
   const bytes = decodeCode(code ?? "");
-  return bytes && { pass: bytes.slice(2, 22).join(), generation: new DataView(bytes.buffer).getUint16(22) };
+  const view = bytes && new DataView(bytes.buffer);
+  return view && { pass: `${view.getBigUint64(10)}:${view.getUint32(18)}`, generation: view.getUint16(22) };
+}
+
+/** The same `pass` from a pass's id, which has the digits of its order and eight hex digits for its line. @param {string} passId */
+export function identifyById(passId) {
+  return { pass: `${fromBase32(passId.slice("pass_".length, -8))}:${parseInt(passId.slice(-8), 16)}`, generation: undefined };
 }
 
 /** The showtime that a code names. @param {Uint8Array} bytes */
@@ -92,6 +101,18 @@ export class OfflineList {
   /** Whether a window has ended, and all visits with it. @param {number} now @param {string | null} [since] by default, since this list was made */
   hasWindowEnded(now, since) {
     return this.windows.some(({ until, ended }) => Date.parse(until) <= now && (since ? Date.parse(since) < Date.parse(until) : !ended));
+  }
+
+  /** The current code of a pass, if the list has it. @param {string} pass as from `identify` */
+  currentCode(pass) {
+    const [order, line] = pass.split(":").map(BigInt);
+    for (const [id, { passes }] of this.showtimes) {
+      // The list omits the upper 16 bits of an order, which are those of its showtime.
+      const isSameGroup = fromBase32(id.slice("showtime_".length)) >> 48n === order >> 48n;
+      const status = isSameGroup ? passes.get(`${BigInt.asUintN(48, order)}:${line}`) : undefined;
+      if (status !== undefined) return { generation: (status >> 3) & 0xffff, isInside: (status & 4) !== 0 };
+    }
+    return undefined;
   }
 
   /**

@@ -1,9 +1,17 @@
-// The scanner's durable state, in one IndexedDB database per showtime. It contains no names.
+// The scanner's durable state, in one IndexedDB database per showtime.
 //
-// - `settings`: the API key, the door's name and the offline list, by name.
+// - `settings`: the API key, the door's name and the offline list, which may contain lead bookers' names.
 // - `queue`: scans that are not synced yet, oldest first.
 // - `marks`: what this device knows about each pass that it has scanned.
 // - `conflicts`: synced check-ins that the server would have refused, by nonce.
+
+import { upgradeMarks } from "./marks.js";
+
+export const DATABASE_PREFIX = "scanner:";
+/** The settings that only a device with access may have. */
+export const PRIVATE_SETTINGS = ["key", "list", "listTag", "listAt"];
+/** A tab that holds the lock for longer than this was suspended. */
+const LOCK_TIMEOUT_MS = 10_000;
 
 /** @typedef {"settings" | "queue" | "marks" | "conflicts"} Table */
 
@@ -27,7 +35,7 @@ export class Store {
 
   /** @param {string} showtime */
   constructor(showtime) {
-    this.name = `scanner:${showtime}`;
+    this.name = DATABASE_PREFIX + showtime;
     /** @type {IDBDatabase | undefined} */
     this.database = undefined;
     this.isBroken = false;
@@ -44,6 +52,44 @@ export class Store {
     return this.database = await settled(request);
   }
 
+  close() {
+    this.database?.close();
+    this.database = undefined;
+  }
+
+  /**
+   * Runs `work` while no other tab does, so that two tabs cannot both admit a code.
+   * @template T
+   * @param {() => Promise<T>} work
+   * @returns {Promise<T>}
+   */
+  async exclusively(work) {
+    // Without HTTPS there are no locks, but no offline decisions either.
+    if (!navigator.locks) return work();
+    let hasStarted = false;
+    const start = () => {
+      hasStarted = true;
+      return work();
+    };
+    try {
+      return await navigator.locks.request(this.name, { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) }, start);
+    } catch (error) {
+      if (hasStarted) throw error;
+      // A browser that blocks storage also refuses locks.
+      return error instanceof DOMException && error.name === "SecurityError" ? work() : navigator.locks.request(this.name, { steal: true }, work);
+    }
+  }
+
+  /** Removes the key, the list and the conflicts. Unsynced scans and marks stay. */
+  signOut() {
+    return this.write((table) => {
+      for (const name of PRIVATE_SETTINGS) table("settings").delete(name);
+      table("settings").put(Math.random(), "signOut");
+      table("conflicts").clear();
+      upgradeMarks(table("marks"));
+    });
+  }
+
   /**
    * Runs a transaction, on a new connection if the first attempt fails: iOS closes those of pages in the background.
    * @template T
@@ -56,8 +102,8 @@ export class Store {
         this.isBroken = false;
         return result;
       } catch (error) {
-        this.database?.close();
-        [this.database, this.isBroken] = [undefined, isRetry];
+        this.close();
+        this.isBroken = isRetry;
         if (isRetry) throw error;
       }
     }
@@ -88,7 +134,12 @@ export class Store {
       const transaction = database.transaction([...database.objectStoreNames], "readwrite", { durability: "strict" });
       transaction.oncomplete = () => resolve(undefined);
       transaction.onabort = () => reject(transaction.error);
-      change((name) => transaction.objectStore(name));
+      try {
+        change((name) => transaction.objectStore(name));
+      } catch (error) {
+        reject(error);
+        transaction.abort();
+      }
     }));
   }
 }
