@@ -216,6 +216,8 @@ table! {
     POST "/organiser/money/statement" Organisation(Money, "statement") => organiser::finance::statement::load;
     POST "/organiser/money/lines" Organisation(Money, "statement") => organiser::finance::statement_lines::assign;
     POST "/organiser/money/undo" Organisation(Money, "statement-undo") => organiser::finance::statement_lines::undo;
+    GET "/organiser/money/credits" Organisation(Money) => organiser::finance::credits::show;
+    POST "/organiser/money/credits" Organisation(Money, "credits") => organiser::finance::credits::change;
     POST "/organiser/money/unmatched" Organisation(Money, "resolve-payment") => organiser::finance::ledger::resolve_unmatched;
     POST "/organiser/money/payout" Organisation(Money) => organiser::finance::payout::compare;
     GET "/organiser/figures" Organisation(Reports) => organiser::demand::compare;

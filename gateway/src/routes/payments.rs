@@ -154,7 +154,7 @@ pub(super) async fn reverse_entry(
     let entry =
         entry.map_err(|_| Problem::malformed("paymentId: not a payment id".to_owned()).with("field", "paymentId"))?;
     let written =
-        app.payments.reverse_entry(caller, id, entry, &input.reason.unwrap_or_default(), input.recalled).await?;
+        app.bank_transfers.reverse_entry(caller, id, entry, &input.reason.unwrap_or_default(), input.recalled).await?;
     order_response(&app, &written.value, written.replayed).await
 }
 

@@ -97,6 +97,9 @@ impl Durability {
                         ShardCommand::RecordTransfer(request) => {
                             self.payments.insert((request.order, request.payment));
                         }
+                        ShardCommand::BookStatementLine(request) | ShardCommand::BookSeparateTransfer(request) => {
+                            self.payments.insert((request.transfer.order, request.transfer.payment));
+                        }
                         ShardCommand::RecordOwnRefund(request) => {
                             self.payments.insert((request.order, request.refund));
                         }

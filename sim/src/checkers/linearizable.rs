@@ -350,10 +350,19 @@ impl Linearizable {
                     }
                 }
                 (
-                    ShardCommand::RecordPayment(_) | ShardCommand::RecordTransfer(_),
+                    ShardCommand::RecordPayment(_)
+                    | ShardCommand::RecordTransfer(_)
+                    | ShardCommand::BookStatementLine(_)
+                    | ShardCommand::BookSeparateTransfer(_),
                     Some(Ok(Outcome::Ordered { order })),
                 ) if order.state == OrderState::Completed => {
                     put(order.showtime, &mut order.places.seats.iter().copied(), certain(Effect::Sell(order.hold)));
+                }
+                (ShardCommand::BookStatementLine(request) | ShardCommand::BookSeparateTransfer(request), None) => {
+                    let order = &request.transfer.order;
+                    if let Some((id, hold)) = orders.get(order).and_then(|id| Some((*id, holds.get(id)?))) {
+                        put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Sell(id)));
+                    }
                 }
                 (
                     ShardCommand::RecordPayment(RecordPayment { order, .. })

@@ -278,7 +278,14 @@ impl MoneyAtRest {
                 account.sold += price;
                 // Bank transfers accumulate. Earlier partial transfers cover the rest of the price, so they are no
                 // longer due for refund.
-                if let Some(ShardCommand::RecordTransfer(request)) = command {
+                let transfer = match command {
+                    Some(ShardCommand::RecordTransfer(request)) => Some(request),
+                    Some(ShardCommand::BookStatementLine(line) | ShardCommand::BookSeparateTransfer(line)) => {
+                        Some(&line.transfer)
+                    }
+                    _ => None,
+                };
+                if let Some(request) = transfer {
                     account.due -= (price - request.amount.amount).max(0);
                 }
             }

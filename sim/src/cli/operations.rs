@@ -37,6 +37,7 @@ const BY_OTHERS: &[&str] = &[
     "BeginJob",
     "FinishJob",
     "BookStatementLine",
+    "BookSeparateTransfer",
     "FenceBookings",
     // Sent by gateways for refunds without an idempotency key.
     "RefundOnce",

@@ -313,6 +313,14 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
             row.reference = other();
         });
     }
+    if let Some(page) = sample.get_mut::<crate::views::CreditsPage>() {
+        for row in &mut page.credits.rows {
+            row.line.payer = other();
+            row.line.text = other();
+            row.line.carried = other();
+            row.iban = Some(other());
+        }
+    }
     if let Some(statement) = sample.get_mut::<StatementPage>() {
         for row in &mut statement.rows {
             row.payer = other();

@@ -3,3 +3,4 @@
 mod statements;
 mod transfer_deadlines;
 mod transfers;
+mod unmatched_credits;

@@ -37,7 +37,7 @@ pub(crate) async fn reverse_entry(
     let app = visit.app.clone();
     let entry = form.text("entry").parse().unwrap_or_default();
     match with_retry(|| {
-        app.payments.reverse_entry(caller, id, entry, form.text("reversalReason"), form.has("recalled"))
+        app.bank_transfers.reverse_entry(caller, id, entry, form.text("reversalReason"), form.has("recalled"))
     })
     .await
     {
