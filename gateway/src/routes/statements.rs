@@ -1,18 +1,21 @@
-//! The API handler for bank statement imports.
+//! The API handlers for bank statement imports and unmatched credits.
 
 use crate::common::error::ServiceError;
 use crate::http::body::read_body;
-use crate::http::extract::Query;
+use crate::http::extract::{Body, Query};
 use crate::http::problem::Problem;
-use crate::http::responses::{ApiResult, json};
-use crate::services::{AppState, DebitStatus, StatementDebit, StatementLine, parse_mapping, split_id};
+use crate::http::responses::{ApiResult, json, no_content};
+use crate::services::{
+    AppState, Credit, CreditSelection, DebitStatus, StatementDebit, StatementLine, parse_mapping, split_id,
+};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::imports::{ImportReportBody, SkippedFileBody, SkippedLineBody};
 use vestibule_api::bodies::statements::{
-    StatementCreditBody, StatementDebitBody, StatementImportBody, StatementTransferBody,
+    CreditActionInput, StatementCreditBody, StatementDebitBody, StatementImportBody, StatementTransferBody,
+    UnmatchedCreditBody, UnmatchedCreditList,
 };
 use vestibule_engine::{Currency, Money, OrderId, PaymentId};
 use vestibule_payments::bank::line_report::{LineKind, LineReport, SkippedFile, SkippedLine};
@@ -46,7 +49,7 @@ pub(super) async fn import(
     };
     let others = [LineKind::Outgoing, LineKind::Reversal, LineKind::Pending].map(|it| statement.report.count_of(it));
     let body = StatementImportBody {
-        items: statement.lines.into_iter().map(credit_body).collect(),
+        items: statement.lines.into_iter().map(|line| credit_body(line, statement.id)).collect(),
         debits: statement.debits.into_iter().map(debit_body).collect(),
         balance_mismatch: statement.has_balance_mismatch,
         others: others.iter().sum::<usize>() as u64,
@@ -54,6 +57,55 @@ pub(super) async fn import(
         dry_run: is_dry_run,
     };
     json(StatusCode::OK, &body)
+}
+
+pub(super) async fn list_credits(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    query: Query,
+) -> ApiResult<UnmatchedCreditList> {
+    let is_open = match query.text("status") {
+        None | Some("open") => true,
+        Some("closed") => false,
+        Some(_) => return Err(Problem::malformed("status must be open or closed").with("field", "status")),
+    };
+    let limit = query.parsed("limit")?.unwrap_or(100);
+    let list = app.bank_transfers.list_credits(caller, is_open, query.text("cursor"), limit).await?;
+    let items = list.credits.iter().map(unmatched_credit_body).collect();
+    json(StatusCode::OK, &UnmatchedCreditList { items, total: list.total, next_cursor: list.next_cursor })
+}
+
+pub(super) async fn change_credits(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<CreditActionInput>,
+) -> ApiResult<()> {
+    let credits = input.credits.into_iter();
+    let selected: Vec<_> = credits
+        .map(|it| CreditSelection { line_id: it.line_id, unbooked: it.unbooked_amount.map(Into::into) })
+        .collect();
+    app.bank_transfers.change_credits(caller, input.action, &selected).await?;
+    Ok(no_content())
+}
+
+fn unmatched_credit_body(credit: &Credit) -> UnmatchedCreditBody {
+    let stored = &credit.stored;
+    let details = stored.details.as_ref();
+    UnmatchedCreditBody {
+        line_id: credit.line_id(),
+        status: credit.status().to_owned(),
+        day: credit.day().to_string(),
+        amount: stored.amount.into(),
+        unbooked_amount: credit.unbooked().into(),
+        unbooked_id: stored.is_open.then(|| credit.unbooked_id()),
+        returned_amount: Money { amount: stored.returned, ..stored.amount }.into(),
+        dismissed_amount: Money { amount: stored.dismissed, ..stored.amount }.into(),
+        payer: details.map(|it| it.payer.clone()),
+        payer_iban: details.and_then(|it| it.iban.clone()),
+        text: details.map(|it| it.text.clone()),
+        reason: Some(stored.reason.clone()).filter(|reason| !reason.is_empty()),
+        order_ids: stored.orders.iter().map(Into::into).collect(),
+    }
 }
 
 pub(super) fn line_report_body(report: &LineReport) -> ImportReportBody {
@@ -79,7 +131,9 @@ pub(super) fn line_report_body(report: &LineReport) -> ImportReportBody {
     }
 }
 
-fn credit_body(line: StatementLine) -> StatementCreditBody {
+fn credit_body(line: StatementLine, statement: u64) -> StatementCreditBody {
+    let resolution = line.resolution();
+    let is_new = line.is_new_in(statement);
     let unbooked = line.unbooked();
     let StatementLine { id, entry, status, orders, shares, earlier, .. } = line;
     let split_id = split_id(&id, entry.amount);
@@ -93,6 +147,8 @@ fn credit_body(line: StatementLine) -> StatementCreditBody {
         text: entry.text,
         result: status.as_str().to_owned(),
         reason: status.reason().map(str::to_owned),
+        resolution: resolution.map(str::to_owned),
+        is_new,
         unbooked_amount: unbooked.as_ref().map(|it| it.amount.into()),
         unbooked_id: unbooked.map(|it| it.id),
         order_id: if status.as_str() == "unknown" { None } else { orders.first().map(Into::into) },

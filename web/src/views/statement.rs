@@ -1,4 +1,4 @@
-//! The import of a bank statement.
+//! The import of a bank statement, and the credits that it leaves unmatched.
 
 use super::{LineReportView, Moment, Money, OrderLink, OrderStatusView, PageView, ResultCount};
 use serde::Serialize;
@@ -24,6 +24,12 @@ pub struct StatementPage {
     pub has_balance_mismatch: bool,
     /// The ids of the transfers that were just booked, for the undo form.
     pub booked: Vec<String>,
+    /// The ids of the lines that were new to the import, for the undo form.
+    pub new_lines: Vec<String>,
+    /// Whether lines that are not matched stay listed under Finance.
+    pub keeps_credits: bool,
+    /// After an undo, whether it also took an import's lines off that list.
+    pub is_import_undone: bool,
     /// After an undo, the number of reversed transfers.
     pub reversed: Option<u64>,
     /// After an undo, the orders whose transfer could not be reversed.
@@ -103,4 +109,42 @@ pub struct MatchedBuyer {
     pub name: String,
     pub total: Money,
     pub status: OrderStatusView,
+}
+
+/// The list of unmatched credits.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct CreditsPage {
+    pub credits: CreditListView,
+    /// The action that has just succeeded: the suffix of the Fluent key `credits-done-`.
+    pub done: Option<&'static str>,
+    /// Why nothing was changed: the suffix of the Fluent key `credits-problem-`.
+    pub problem: Option<&'static str>,
+}
+
+impl PageView for CreditsPage {
+    fn template(&self) -> &'static str {
+        "organiser/finance/credits.html"
+    }
+}
+
+/// A page of open or closed credits.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct CreditListView {
+    pub rows: Vec<CreditRow>,
+    pub is_open: bool,
+    /// The number of credits on all pages.
+    pub total: u64,
+    pub next_cursor: Option<String>,
+}
+
+/// A stored credit.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct CreditRow {
+    /// Its amount is the unmatched part or, once the credit is closed, the part that no order got.
+    pub line: StatementRow,
+    pub iban: Option<String>,
+    /// Whether staff have erased the payer and text.
+    pub is_erased: bool,
+    /// The value of the row's checkbox, which names the line and the amount shown.
+    pub selection: String,
 }

@@ -1,7 +1,8 @@
 //! Bank statement import. The engine stores each line's id, so importing a statement again is safe, even after a crash.
+//! Lines that are not booked in full are stored as unmatched credits.
 
 use super::booking_lock::BookingLock;
-use super::line_bookings::{CONCURRENCY, Orders, additional_booking, import_payment_id, line_id};
+use super::line_bookings::{CONCURRENCY, Orders, import_payment_id, line_id, line_key};
 use super::payer_memo::payer_memo;
 use super::service::BankTransferService;
 use super::statement_matching::{Matcher, StatementDebit, StatementLine, StatementLineStatus};
@@ -35,6 +36,8 @@ pub(crate) struct MatchedStatement {
     /// What became of each line of the file. Its skipped lines reference only the organisation's orders.
     pub(crate) report: LineReport,
     pub(crate) has_balance_mismatch: bool,
+    /// Identifies the statement by its lines.
+    pub(crate) id: u64,
     zone: TimeZone,
 }
 
@@ -89,7 +92,11 @@ impl BankTransferService {
 
         let checksums = credits.iter().flat_map(|entry| entry.former_checksum.iter().chain([&entry.checksum]));
         let ids: BTreeSet<_> = checksums.map(|checksum| line_id(organisation, checksum)).collect();
-        let digest = hex(&digest(&ids.iter().map(String::as_bytes).collect::<Vec<_>>()));
+        let digest = digest(&ids.iter().map(String::as_bytes).collect::<Vec<_>>());
+        let id = digest.iter().take(8).fold(0, |id, &byte| (id << 8) | u64::from(byte));
+        let digest = hex(&digest);
+        let keys: Vec<_> = ids.iter().filter_map(|id| line_key(id)).collect();
+        let stored = self.load_credits(organisation, &keys).await?;
         let mut orders = Orders::new();
         let mut bookings = self.find_bookings((organisation, &groups), ids.into_iter().collect(), &mut orders).await?;
         self.load_orders(organisation, referenced, &mut orders).await?;
@@ -109,6 +116,7 @@ impl BankTransferService {
                 view.is_some_and(|view| it.payment == import_payment_id(&digest, view, &it.reference))
             });
             StatementLine {
+                credit: line_key(&id).and_then(|key| stored.get(&key)).cloned(),
                 id,
                 earlier,
                 entry,
@@ -116,15 +124,10 @@ impl BankTransferService {
                 orders: Vec::new(),
                 shares: Vec::new(),
                 booked: 0,
+                settled: 0,
             }
         };
         let mut lines: Vec<_> = credits.into_iter().map(line).collect();
-        for line in &lines {
-            let views = line.entry.orders.iter().filter_map(|order| orders.get(order)?.as_ref());
-            for booking in views.filter_map(|view| additional_booking(&line.id, view)) {
-                bookings.entry(line.id.clone()).or_default().push(booking);
-            }
-        }
         let mut matcher = Matcher { digest, orders, bookings, zone, now: self.ctx.clock.now() };
         let match_all = move || {
             matcher.match_credits(&mut lines);
@@ -133,6 +136,7 @@ impl BankTransferService {
                 lines,
                 report,
                 has_balance_mismatch: statement.has_balance_mismatch,
+                id,
                 zone: matcher.zone,
             }
         };
@@ -149,6 +153,8 @@ impl BankTransferService {
         let lock = self.lock_bookings(organisation).await?;
         let book = async {
             let statement = self.match_statement(caller, statement).await?;
+            // Storing comes first, so that a full list refuses the import before anything is booked.
+            let listed = self.list_unbooked(lock, statement.id, &Vec::from_iter(&statement.lines)).await?;
             // The engine takes the first equal line for a manual transfer, so the lines that are one go first.
             let (known, new): (Vec<_>, Vec<_>) = statement
                 .lines
@@ -162,13 +168,44 @@ impl BankTransferService {
                 let lines: Vec<_> = lines.buffered(CONCURRENCY).try_collect().await?;
                 booked.extend(indexes.into_iter().zip(lines));
             }
-            let lines = booked.into_values().collect();
+            let lines: Vec<StatementLine> = booked.into_values().collect();
+            let unlisted: Vec<_> =
+                lines.iter().filter(|line| line_key(&line.id).is_some_and(|key| !listed.contains(&key))).collect();
+            let refused = self.list_unbooked(lock, statement.id, &unlisted).await?;
+            let credits = unlisted.iter().filter_map(|line| line.credit.clone());
+            let matched = credits.filter(|it| it.is_open && !refused.contains(&it.line)).map(|it| (it.line, it));
+            let matched = matched.collect::<BTreeMap<_, _>>().into_values().collect();
+            self.reconcile_credits(lock, matched, &BTreeSet::new()).await?;
             tracing::info!(event = "statement_imported", %organisation, by = %caller.user, "bank statement imported");
             Ok(MatchedStatement { lines, ..statement })
         };
-        let booked = book.await;
+        let booked = Box::pin(book).await;
         self.unlock_bookings(lock, booked.as_ref().err()).await;
         booked
+    }
+
+    /// Stores the unbooked parts of these lines as credits, and returns the keys of those.
+    async fn list_unbooked(
+        &self,
+        lock: BookingLock,
+        statement: u64,
+        lines: &[&StatementLine],
+    ) -> Result<BTreeSet<u128>, ServiceError> {
+        let mut listed = BTreeSet::new();
+        if !self.stores_credits().await? {
+            return Ok(listed);
+        }
+        let mut changed = Vec::new();
+        for line in lines {
+            if let Some(credit) = line.to_credit(statement)
+                && listed.insert(credit.line)
+                && line.credit.as_ref() != Some(&credit)
+            {
+                changed.push(credit);
+            }
+        }
+        self.save_credits(lock, &changed).await?;
+        Ok(listed)
     }
 
     /// Replaces the predicted result with the actual one.
@@ -188,7 +225,7 @@ impl BankTransferService {
                 line: share.reference.clone(),
                 memo: payer_memo(&line.entry.payer, line.entry.iban.as_deref()),
             };
-            let applied = self.book_transfer(lock, RequestId(self.ctx.ids.draw()), record).await?;
+            let applied = self.book_transfer(lock, RequestId(self.ctx.ids.draw()), record, false).await?;
             match applied.result {
                 Ok(Outcome::PaymentKnown { .. }) => statuses.push(StatementLineStatus::AlreadyRecorded),
                 Ok(Outcome::Ordered { order }) => {

@@ -1,4 +1,4 @@
-//! Lets one request of an organisation book statement lines at a time.
+//! Lets one request of an organisation book statement lines or change unmatched credits at a time.
 //!
 //! A line may pay orders in any group, so no shard can tell that it is booked. The lock is an exclusive job. If its
 //! request is interrupted, every group is told to refuse the job's late bookings before the job is deleted.
@@ -19,8 +19,8 @@ const RETRY_PAUSE_MAX: Duration = Duration::from_millis(200);
 
 #[derive(Clone, Copy)]
 pub(super) struct BookingLock {
-    organisation: OrganisationId,
-    job: u64,
+    pub(super) organisation: OrganisationId,
+    pub(super) job: u64,
 }
 
 impl BankTransferService {
@@ -51,7 +51,7 @@ impl BankTransferService {
         }
     }
 
-    /// Ends an interrupted job.
+    /// Ends an interrupted job, and closes the credits that it has booked in full.
     pub(in crate::services) async fn fence_bookings(
         &self,
         organisation: OrganisationId,
@@ -61,22 +61,27 @@ impl BankTransferService {
             let fence = ShardCommand::FenceBookings(FenceBookings { organisation, job });
             self.ctx.cluster.shard_idempotent(group, fence).await?.outcome()?;
         }
+        match self.reconcile_open_credits(BookingLock { organisation, job }).await {
+            // Another gateway has finished the job.
+            Ok(()) | Err(ServiceError::StatementInProgress) => {}
+            Err(error) => return Err(error),
+        }
         self.ctx.finish_job(organisation, job).await;
         Ok(())
     }
 
+    /// Unless it `is_separate`, a line is taken for a manual transfer of the same amount.
     pub(super) async fn book_transfer(
         &self,
         lock: BookingLock,
         request: RequestId,
         transfer: RecordTransfer,
+        is_separate: bool,
     ) -> Result<Applied, ServiceError> {
         let group = transfer.order.group();
-        let command = ShardCommand::BookStatementLine(Box::new(BookStatementLine {
-            organisation: lock.organisation,
-            job: lock.job,
-            transfer,
-        }));
+        let args = Box::new(BookStatementLine { organisation: lock.organisation, job: lock.job, transfer });
+        let command =
+            if is_separate { ShardCommand::BookSeparateTransfer(args) } else { ShardCommand::BookStatementLine(args) };
         let is_fenced = |applied: &Applied| matches!(applied.result, Err(Refusal::VersionMismatch { .. }));
         let mut applied = self.ctx.cluster.shard(group, request, command.clone()).await?;
         if is_fenced(&applied) && applied.replayed {

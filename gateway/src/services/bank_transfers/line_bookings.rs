@@ -2,11 +2,9 @@
 //!
 //! A transfer's reference is the id of its line. If a line pays several orders, the further transfers have the
 //! references `{id}.2`, `{id}.3` and so on, because a group returns only one transaction per reference.
-//!
-//! The engine takes a line for a manually recorded transfer of the same amount. A line that staff book in addition to
-//! such a transfer therefore gets no reference. It is found by its payment id, in the order that the line references.
 
 use super::service::BankTransferService;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::digest;
 use crate::services::payments::card_payments::payment_id;
@@ -15,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::hex::hex;
 use vestibule_engine::{
     BY_TRANSFER, GetReferenced, GroupId, InGroup, Money, MoneyView, OrderId, OrganisationId, PaymentHistory, PaymentId,
-    REFERENCES_MAX, Transaction, TransactionKind, TransactionState,
+    REFERENCES_MAX, Transaction, TransactionKind, TransactionState, UnmatchedCredit,
 };
 
 /// How many groups or orders are read, or lines booked, concurrently.
@@ -34,6 +32,14 @@ pub(crate) struct Booking {
     pub(super) is_reversed: bool,
 }
 
+/// How a part of a line is booked for an order.
+pub(super) struct ClaimedShare {
+    pub(super) reference: String,
+    pub(super) payment: PaymentId,
+    /// Whether the engine must not take the line for a manual transfer of the same amount.
+    pub(super) is_separate: bool,
+}
+
 /// The organisation's orders that were looked up. Other ids map to `None`.
 pub(super) type Orders = BTreeMap<OrderId, Option<MoneyView>>;
 
@@ -41,34 +47,40 @@ pub(super) fn line_id(organisation: OrganisationId, checksum: &str) -> String {
     format!("{LINE_PREFIX}{}", hex(&digest(&[&organisation.0.to_be_bytes(), checksum.as_bytes()])[..16]))
 }
 
+/// The id of the line whose credit is stored under this key.
+pub(crate) fn line_id_of(key: u128) -> String {
+    format!("{LINE_PREFIX}{key:032x}")
+}
+
+/// The key under which a line's credit is stored. `id` is any id of the line, or the reference of one of its transfers.
+pub(crate) fn line_key(id: &str) -> Option<u128> {
+    let line = id.split_once('.').map_or(id, |(line, _)| line);
+    u128::from_str_radix(Claim::parse(line)?.line.strip_prefix(LINE_PREFIX)?, 16).ok()
+}
+
 /// A line id that also carries the line's amount, up to which it may be booked for several orders.
 pub(crate) fn split_id(line: &str, amount: Money) -> String {
     format!("{line}_{}", amount.amount)
 }
 
-/// A [`split_id`] for the rest of a line, of which `booked` is booked already.
+/// A [`split_id`] for the rest of a line, of which `booked` is booked already. Staff have chosen the order, so the
+/// line is never taken for a transfer that they recorded by hand.
 pub(super) fn rest_id(line: &str, amount: Money, booked: i64) -> String {
     format!("{}_after_{booked}", split_id(line, amount))
 }
 
-/// A [`split_id`] for a line that is a further payment of `order`, although that has an equal one.
-pub(super) fn additional_id(line: &str, amount: Money, order: OrderId) -> String {
-    format!("{}_for_{order}", split_id(line, amount))
-}
-
-/// The parts of a line id, a [`split_id`], a [`rest_id`] or an [`additional_id`].
+/// The parts of a line id, a [`split_id`] or a [`rest_id`].
 #[derive(Default)]
 struct Claim<'a> {
     line: &'a str,
     total: Option<i64>,
     booked_before: Option<i64>,
-    additional_for: Option<OrderId>,
 }
 
 impl<'a> Claim<'a> {
     fn parse(text: &'a str) -> Option<Self> {
         let (line, rest) = text.split_at_checked(LINE_PREFIX.len() + 32)?;
-        if !line.strip_prefix(LINE_PREFIX)?.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        if !line.strip_prefix(LINE_PREFIX)?.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
             return None;
         }
         let mut claim = Self { line, ..Self::default() };
@@ -80,7 +92,6 @@ impl<'a> Claim<'a> {
         match parts.next() {
             None => {}
             Some("after") => claim.booked_before = Some(parts.next()?.parse().ok()?),
-            Some("for") => claim.additional_for = Some(parts.next()?.parse().ok()?),
             Some(_) => return None,
         }
         Some(claim)
@@ -95,31 +106,6 @@ pub(super) fn is_transfer(it: &Transaction) -> bool {
 /// Whether the engine would take a line with this amount for this transaction.
 pub(super) fn is_manual_transfer_of(it: &Transaction, amount: Money) -> bool {
     is_transfer(it) && it.reference.is_empty() && it.amount == amount
-}
-
-/// The id under which a line is booked in addition to an equal manual transfer. It changes with each reversal.
-fn additional_payment_id(order: OrderId, line: &str, history: &PaymentHistory) -> PaymentId {
-    let mut reversals = 0;
-    loop {
-        let id = payment_id(order, &format!("{line} additional {reversals}"));
-        if !history.get(id).is_some_and(Transaction::is_reversed) {
-            return id;
-        }
-        reversals += 1;
-    }
-}
-
-/// The transfer that was booked from a line in addition to an equal manual transfer of this order.
-pub(super) fn additional_booking(line: &str, view: &MoneyView) -> Option<Booking> {
-    let order = view.order.order;
-    let transfer = view.payment_history.get(additional_payment_id(order, line, &view.payment_history))?;
-    Some(Booking {
-        order,
-        payment: transfer.id,
-        reference: line.to_owned(),
-        amount: transfer.amount,
-        is_reversed: false,
-    })
 }
 
 fn share_reference(line: &str, number: usize) -> String {
@@ -137,6 +123,18 @@ pub(super) fn booked_amount(bookings: &[Booking]) -> i64 {
     bookings.iter().filter(|it| !it.is_reversed).fold(0, |sum, it| sum.saturating_add(it.amount.amount))
 }
 
+/// Whether this transfer of a line is still booked.
+pub(super) fn is_booked(payment: PaymentId, bookings: &[Booking]) -> bool {
+    bookings.iter().any(|it| it.payment == payment && !it.is_reversed)
+}
+
+/// The part of a credit that was returned, dismissed or recalled. A recall is stored before its transfer is reversed,
+/// and counts only afterwards.
+pub(super) fn settled_amount(credit: &UnmatchedCredit, bookings: &[Booking]) -> i64 {
+    let recalled = credit.recalled.iter().filter(|it| !is_booked(it.payment, bookings));
+    recalled.fold(credit.returned.saturating_add(credit.dismissed), |sum, it| sum.saturating_add(it.amount))
+}
+
 /// The id under which a reference is booked for an order. It changes with each reversal, and is stable otherwise.
 fn line_payment_id(order: OrderId, reference: &str, history: &PaymentHistory) -> PaymentId {
     match history.transactions.iter().filter(|it| it.reference == reference && it.is_reversed()).count() {
@@ -152,6 +150,13 @@ pub(super) fn import_payment_id(statement: &str, view: &MoneyView, reference: &s
 }
 
 impl BankTransferService {
+    /// Whether staff have recorded a transfer of this amount by hand on one of the organisation's orders, and no line
+    /// has been taken for it.
+    pub(crate) async fn has_manual_transfer(&self, order: OrderId, amount: Money) -> Result<bool, ServiceError> {
+        let view = self.payments.get_order_transactions(order).await?;
+        Ok(view.payment_history.transactions.iter().any(|it| is_manual_transfer_of(it, amount)))
+    }
+
     /// Reads those of `ids` that are not in `orders` yet.
     pub(super) async fn load_orders(
         &self,
@@ -214,35 +219,32 @@ impl BankTransferService {
         Ok(bookings)
     }
 
-    /// The reference and payment id under which staff book `amount` of a line for an order. Rejects a line whose money
-    /// was booked for other orders.
+    /// Decides how staff book `amount` of a line for an order. Rejects a line whose money was booked for other orders,
+    /// or which its stored `credit` says was returned or dismissed.
     pub(super) async fn claim_statement_line(
         &self,
         organisation: OrganisationId,
-        line: &str,
+        (line, credit): (&str, Option<&UnmatchedCredit>),
         order: OrderId,
         amount: Money,
-    ) -> Result<(String, PaymentId), ServiceError> {
+    ) -> Result<ClaimedShare, ServiceError> {
         let refused = |reason: &str| out_of_bounds("lineId", reason);
-        let Claim { line, total, booked_before, additional_for } =
+        let Claim { line, mut total, booked_before } =
             Claim::parse(line).ok_or_else(|| refused("expected the id of a bank statement line"))?;
         let groups = self.ctx.organisation_groups(organisation).await?;
         let found = self.find_bookings((organisation, &groups), vec![line.to_owned()], &mut Orders::new()).await?;
-        let mut bookings = found.into_values().next().unwrap_or_default();
-        if let Some(other) = additional_for.filter(|other| *other != order) {
-            let (_, view) = self.load_order(organisation, other).await?;
-            bookings.extend(view.and_then(|view| additional_booking(line, &view)));
-        }
+        let bookings = found.into_values().next().unwrap_or_default();
         let booked = booked_amount(&bookings);
+        if let Some(credit) = credit
+            && (total.is_some() || credit.returned > 0 || credit.dismissed > 0)
+        {
+            if amount.currency != credit.amount.currency {
+                return Err(refused(&format!("this line is in {}", credit.amount.currency)));
+            }
+            total = Some(credit.amount.amount.saturating_sub(settled_amount(credit, &bookings)));
+        }
         let view = self.payments.get_order_transactions(order).await?;
         let history = &view.payment_history;
-        let is_additional = additional_for == Some(order)
-            && booked == 0
-            && total == Some(amount.amount)
-            && history.transactions.iter().any(|it| is_manual_transfer_of(it, amount));
-        if is_additional || additional_booking(line, &view).is_some() {
-            return Ok((String::new(), additional_payment_id(order, line, history)));
-        }
         // Unless something was booked since the rest was listed, a booking for the same order is not a repetition.
         let is_repeated = |it: &&Booking| it.order == order && !it.is_reversed && booked_before != Some(booked);
         let reference = match (bookings.iter().rfind(is_repeated), total) {
@@ -252,7 +254,7 @@ impl BankTransferService {
             }
             (None, Some(total)) if amount.amount > total.saturating_sub(booked) => {
                 return Err(refused(&format!(
-                    "only {} of this line is not booked",
+                    "only {} of this line is not booked, returned or dismissed",
                     total.saturating_sub(booked).max(0)
                 )));
             }
@@ -261,6 +263,10 @@ impl BankTransferService {
                 .ok_or_else(|| refused(&format!("a line can pay at most {SHARES_MAX} orders")))?,
         };
         let payment = line_payment_id(order, &reference, history);
-        Ok((reference, payment))
+        // Below level 7, the released command does the same unless the order has such a transfer.
+        let is_separate = booked_before.is_some()
+            && (history.transactions.iter().any(|it| is_manual_transfer_of(it, amount))
+                || self.ctx.level.is_known_to_support(Feature::UnmatchedCredits));
+        Ok(ClaimedShare { reference, payment, is_separate })
     }
 }

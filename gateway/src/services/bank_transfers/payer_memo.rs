@@ -1,6 +1,6 @@
 //! The memo of an imported transfer, which keeps the payer's name and IBAN for refunds.
 
-use vestibule_engine::{BY_TRANSFER, PaymentHistory, TransactionKind, TransactionState};
+use vestibule_engine::{BY_TRANSFER, CreditDetails, PaymentHistory, TransactionKind, TransactionState};
 use vestibule_payments::bank::payee;
 
 const IBAN_LABEL: &str = "IBAN ";
@@ -12,6 +12,17 @@ pub(crate) fn payer_memo(payer: &str, iban: Option<&str>) -> String {
         Some(iban) => format!("{payer}, {IBAN_LABEL}{iban}"),
         // A payer chooses the name, which must not pass for the account.
         None => payer.replace(IBAN_LABEL, "iban "),
+    }
+}
+
+/// The payer and IBAN that a memo names.
+pub(super) fn payer_of_memo(memo: &str) -> CreditDetails {
+    let parts = memo.rsplit_once(IBAN_LABEL).and_then(|(payer, iban)| Some((payer, payee::iban(iban)?)));
+    match parts {
+        Some((payer, iban)) => {
+            CreditDetails { payer: payer.trim_end_matches(", ").to_owned(), iban: Some(iban), text: String::new() }
+        }
+        None => CreditDetails { payer: memo.to_owned(), ..CreditDetails::default() },
     }
 }
 

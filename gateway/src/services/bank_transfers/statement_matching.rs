@@ -1,8 +1,9 @@
 //! Decides what each line of a statement would book. This changes nothing, so a preview and an import share it.
 
+use super::credit_store::{new_credit, resolution};
 use super::line_bookings::{
-    Booking, Orders, additional_id, booked_amount, free_references, import_payment_id, is_manual_transfer_of,
-    is_transfer, rest_id, split_id,
+    Booking, Orders, booked_amount, free_references, import_payment_id, is_manual_transfer_of, is_transfer, line_key,
+    rest_id, settled_amount,
 };
 use crate::common::time_zones;
 use jiff::ToSpan;
@@ -11,8 +12,8 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Money, MoneyView, OrderId, OrderState, OrderView, PaymentId, Timestamp, Transaction, TransactionKind,
-    TransactionState,
+    CREDIT_ORDERS_MAX, CreditDetails, Money, MoneyView, OrderId, OrderState, OrderView, PaymentId, Timestamp,
+    Transaction, TransactionKind, TransactionState, UnmatchedCredit,
 };
 use vestibule_payments::bank::statement::{Entry, EntryKind};
 
@@ -60,6 +61,28 @@ pub(crate) enum ReviewReason {
     Undone,
 }
 
+impl ReviewReason {
+    const ALL: [Self; 7] =
+        [Self::Currency, Self::Date, Self::Split, Self::Batch, Self::Duplicate, Self::Reversed, Self::Undone];
+
+    /// The `reason` in the API and in stored credits.
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Currency => "currency",
+            Self::Date => "date",
+            Self::Split => "split",
+            Self::Batch => "batch",
+            Self::Duplicate => "duplicate",
+            Self::Reversed => "reversed",
+            Self::Undone => "undone",
+        }
+    }
+
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|reason| reason.as_str() == name)
+    }
+}
+
 /// An incoming payment of a statement.
 pub(crate) struct StatementLine {
     pub(crate) id: String,
@@ -73,6 +96,10 @@ pub(crate) struct StatementLine {
     pub(crate) earlier: Vec<Booking>,
     /// The amount that was booked from the line before this import.
     pub(super) booked: i64,
+    /// The amount that was returned, dismissed or recalled.
+    pub(super) settled: i64,
+    /// The line's stored credit before this import.
+    pub(super) credit: Option<UnmatchedCredit>,
 }
 
 /// The part of a line that staff can still match.
@@ -83,21 +110,59 @@ pub(crate) struct Unbooked {
 }
 
 impl StatementLine {
-    /// `None` if the line is booked in full, or will be.
+    fn is_booked(&self) -> bool {
+        !matches!(self.status, StatementLineStatus::Unmatched | StatementLineStatus::NeedsReview(_))
+    }
+
+    /// `None` if the line is booked or settled in full, or will be.
     pub(crate) fn unbooked(&self) -> Option<Unbooked> {
         let whole = self.entry.amount;
         let booked = self.shares.iter().fold(self.booked, |sum, share| sum.saturating_add(share.amount.amount));
-        let id = match (self.status, &self.orders[..]) {
-            (StatementLineStatus::Unmatched | StatementLineStatus::NeedsReview(_), _) if booked > 0 => {
-                rest_id(&self.id, whole, booked)
+        let amount = whole.amount.saturating_sub(booked).saturating_sub(self.settled);
+        if self.is_booked() || self.settled > 0 && amount <= 0 {
+            return None;
+        }
+        Some(Unbooked { amount: Money { amount, ..whole }, id: rest_id(&self.id, whole, booked) })
+    }
+
+    /// What became of a line that is not booked in full, but needs no decision.
+    pub(crate) fn resolution(&self) -> Option<&'static str> {
+        let credit = self.credit.as_ref()?;
+        (!self.is_booked() && self.unbooked().is_none()).then(|| resolution(credit))
+    }
+
+    /// The credit that lists the line's unbooked part. `None` if there is nothing to list.
+    pub(super) fn to_credit(&self, statement: u64) -> Option<UnmatchedCredit> {
+        let entry = &self.entry;
+        // The money of a reversed credit is gone.
+        if self.unbooked()?.amount.amount <= 0 || entry.kind == EntryKind::ReversedCredit && self.credit.is_none() {
+            return None;
+        }
+        let new = UnmatchedCredit { statement, ..new_credit(line_key(&self.id)?, entry.day, entry.amount) };
+        let mut credit = self.credit.clone().unwrap_or_else(|| new.clone());
+        credit.day = new.day;
+        credit.amount = entry.amount;
+        credit.is_open = true;
+        credit.orders = self.orders.iter().copied().take(CREDIT_ORDERS_MAX).collect();
+        self.status.reason().unwrap_or_default().clone_into(&mut credit.reason);
+        credit.is_currency_assumed = entry.is_currency_assumed;
+        if !credit.is_erased {
+            credit.details =
+                Some(CreditDetails { payer: entry.payer.clone(), iban: entry.iban.clone(), text: entry.text.clone() });
+        }
+        Some(credit)
+    }
+
+    /// Whether an import of this statement was the first to book or list the line.
+    pub(crate) fn is_new_in(&self, statement: u64) -> bool {
+        match &self.credit {
+            Some(credit) => credit.statement == statement && credit.is_open,
+            None if self.is_booked() => {
+                // A line that stands for a manual transfer adds nothing.
+                self.status != StatementLineStatus::AlreadyRecorded || !self.earlier.is_empty()
             }
-            (StatementLineStatus::NeedsReview(ReviewReason::Duplicate), &[order]) => {
-                additional_id(&self.id, whole, order)
-            }
-            (StatementLineStatus::Unmatched | StatementLineStatus::NeedsReview(_), _) => split_id(&self.id, whole),
-            _ => return None,
-        };
-        Some(Unbooked { amount: Money { amount: whole.amount.saturating_sub(booked), ..whole }, id })
+            None => self.to_credit(statement).is_some(),
+        }
     }
 }
 
@@ -155,15 +220,7 @@ impl StatementLineStatus {
 
     pub(crate) const fn reason(self) -> Option<&'static str> {
         let Self::NeedsReview(reason) = self else { return None };
-        Some(match reason {
-            ReviewReason::Currency => "currency",
-            ReviewReason::Date => "date",
-            ReviewReason::Split => "split",
-            ReviewReason::Batch => "batch",
-            ReviewReason::Duplicate => "duplicate",
-            ReviewReason::Reversed => "reversed",
-            ReviewReason::Undone => "undone",
-        })
+        Some(reason.as_str())
     }
 }
 
@@ -228,6 +285,7 @@ impl Matcher {
         line.orders = views.iter().map(|view| view.order.order).collect();
         views.retain(|view| !booked.contains(&view.order.order));
         line.booked = booked_amount(&bookings);
+        line.settled = line.credit.as_ref().map_or(0, |credit| settled_amount(credit, &bookings));
         let rest = entry.amount.amount - line.booked;
         if !booked.is_empty() && (rest <= 0 || views.is_empty() || entry.orders.len() == 1) {
             line.orders = booked;
@@ -242,6 +300,8 @@ impl Matcher {
             _ if views.is_empty() => return Ok(StatementLineStatus::Unmatched),
             _ if entry.is_currency_assumed && is_other_currency => return Err(ReviewReason::Currency),
             _ if bookings.iter().any(|it| it.is_reversed) => return Err(ReviewReason::Undone),
+            // Only staff book a line of which they have returned or dismissed something.
+            _ if line.settled > 0 => return Ok(StatementLineStatus::Unmatched),
             EntryKind::Credit => {}
             _ => return Err(ReviewReason::Batch),
         }
@@ -274,7 +334,7 @@ impl Matcher {
         {
             return Err(ReviewReason::Duplicate);
         }
-        let status = shares.iter().filter_map(|share| self.apply(share, entry.day, file)).min();
+        let status = shares.iter().filter_map(|share| self.apply(share, entry.day)).min();
         line.shares = shares;
         Ok(status.unwrap_or(StatementLineStatus::Unmatched))
     }
@@ -298,8 +358,8 @@ impl Matcher {
     fn is_possible_duplicate(&self, view: &MoneyView, amount: Money, day: Date, file: &BTreeSet<PaymentId>) -> bool {
         let (by_hand, by_line): (Vec<_>, Vec<_>) = transfers(view).partition(|it| it.reference.is_empty());
         // The engine takes a line for any manual transfer of the same amount, so it gets only lines that are one.
-        if by_hand.iter().any(|it| it.amount == amount || !file.contains(&it.id)) {
-            return self.find_manual_transfer(view, amount, day, file).is_none();
+        if !by_hand.is_empty() {
+            return self.find_manual_transfer(view, amount, day).is_none();
         }
         let near = day.saturating_sub(DUPLICATE_DAYS.days())..=day.saturating_add(DUPLICATE_DAYS.days());
         let is_near = |at: Timestamp| near.contains(&time_zones::day(at, &self.zone));
@@ -312,25 +372,17 @@ impl Matcher {
     ///
     /// Staff see the money after the bank has booked it, so a later line may be another instalment. A much earlier line
     /// may be one too, unless the order awaits nothing more.
-    fn find_manual_transfer(
-        &self,
-        view: &MoneyView,
-        amount: Money,
-        day: Date,
-        file: &BTreeSet<PaymentId>,
-    ) -> Option<usize> {
+    fn find_manual_transfer(&self, view: &MoneyView, amount: Money, day: Date) -> Option<usize> {
         let last =
             if outstanding_amount(&view.order) > 0 { day.saturating_add(DUPLICATE_DAYS.days()) } else { Date::MAX };
         let fits = |at: Timestamp| (day..=last).contains(&time_zones::day(at, &self.zone));
-        let is_same = |it: &Transaction| {
-            is_manual_transfer_of(it, amount) && !file.contains(&it.id) && it.moved_at.is_some_and(fits)
-        };
+        let is_same = |it: &Transaction| is_manual_transfer_of(it, amount) && it.moved_at.is_some_and(fits);
         view.payment_history.transactions.iter().position(is_same)
     }
 
     /// Predicts the result of a transfer. An expired order is assumed to get its seats back.
-    fn apply(&mut self, share: &Share, day: Date, file: &BTreeSet<PaymentId>) -> Option<StatementLineStatus> {
-        let manual = self.find_manual_transfer(self.view(share.order)?, share.amount, day, file);
+    fn apply(&mut self, share: &Share, day: Date) -> Option<StatementLineStatus> {
+        let manual = self.find_manual_transfer(self.view(share.order)?, share.amount, day);
         let MoneyView { order, payment_history, .. } = self.orders.get_mut(&share.order)?.as_mut()?;
         if let Some(at) = manual {
             payment_history.transactions.remove(at);

@@ -1,5 +1,6 @@
 //! Payments without a provider: bank transfers and manual refunds.
 
+use super::line_bookings::line_key;
 use super::service::BankTransferService;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -13,6 +14,7 @@ use crate::services::payments::outflows::{Outflow, rounded_for_cash};
 use crate::services::payments::refund_routing::{NextRefundStatus, counter_payout_max, tender_of};
 use crate::tokens::Caller;
 use jiff::civil::Date;
+use std::collections::BTreeSet;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
@@ -186,10 +188,17 @@ impl BankTransferService {
             return self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await;
         };
         let lock = self.lock_bookings(organisation).await?;
-        let applied = match self.claim_statement_line(organisation, line, id, amount).await {
-            Ok(claimed) => self.book_transfer(lock, key.request_id(&*self.ctx.ids, caller.user), record(claimed)).await,
-            Err(error) => Err(error),
+        let book = async {
+            let stored = self.load_credits(organisation, line_key(line).as_slice()).await?;
+            let credit = stored.into_values().next();
+            let share = self.claim_statement_line(organisation, (line, credit.as_ref()), id, amount).await?;
+            let request = key.request_id(&*self.ctx.ids, caller.user);
+            let record = record((share.reference, share.payment));
+            let applied = self.book_transfer(lock, request, record, share.is_separate).await?;
+            self.reconcile_credits(lock, Vec::from_iter(credit), &BTreeSet::new()).await?;
+            Ok::<_, ServiceError>(applied)
         };
+        let applied = Box::pin(book).await;
         self.unlock_bookings(lock, applied.as_ref().err()).await;
         self.report_manual_transaction(caller, loaded, applied?)
     }

@@ -7,12 +7,16 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
 
-const PAGE: &str = "/organiser/money/statement";
-const HEAD: &str = "Date;Name;Text;Amount\n";
+pub(super) const PAGE: &str = "/organiser/money/statement";
+pub(super) const HEAD: &str = "Date;Name;Text;Amount\n";
 
 /// A shop on 20 November 2026, with two orders of €50 that await a transfer, and their references.
-async fn shop() -> (Shop, [(Order, String); 2]) {
-    let shop = Shop::open(World::new().another_gateway_with_sandbox(), ORGANISATION).await;
+pub(super) async fn shop() -> (Shop, [(Order, String); 2]) {
+    shop_in(World::new()).await
+}
+
+pub(super) async fn shop_in(world: World) -> (Shop, [(Order, String); 2]) {
+    let shop = Shop::open(world.another_gateway_with_sandbox(), ORGANISATION).await;
     shop.offer_transfers(14).await;
     let reserve = async |seat| {
         let order = shop.order(seat).await;
@@ -23,27 +27,27 @@ async fn shop() -> (Shop, [(Order, String); 2]) {
     (shop, orders)
 }
 
-async fn import(shop: &Shop, query: &str, file: &str) -> Value {
+pub(super) async fn import(shop: &Shop, query: &str, file: &str) -> Value {
     shop.staff("POST", &format!("/statements{query}"), file.into()).await.expect(StatusCode::OK)
 }
 
-async fn results(shop: &Shop, query: &str, file: &str) -> Vec<String> {
+pub(super) async fn results(shop: &Shop, query: &str, file: &str) -> Vec<String> {
     lines(&import(shop, query, file).await["items"], &["/result", "/reason"])
 }
 
-async fn state(shop: &Shop, order: &Order) -> String {
+pub(super) async fn state(shop: &Shop, order: &Order) -> String {
     text(&shop.get_order(order).await["state"])
 }
 
 /// Uploads a file, and returns the browser with its preview.
-async fn preview<'a>(shop: &'a Shop, file: &str) -> Browser<'a> {
+pub(super) async fn preview<'a>(shop: &'a Shop, file: &str) -> Browser<'a> {
     let mut staff = signed_in(&shop.world, ORGANISATION).await;
     staff.page = crate::payments::payment_pages::upload(shop, "statement", file).await;
     staff
 }
 
 #[track_caller]
-fn assert_text(page: &Page, words: &str) {
+pub(super) fn assert_text(page: &Page, words: &str) {
     assert!(page.contains(words), "no {words:?} in {}", page.html);
 }
 
@@ -349,7 +353,7 @@ async fn second_equal_instalment_is_offered_as_a_possible_duplicate() {
     // After an undo, the line is offered again, and neither a repeated request nor a full statement books it twice.
     assert_text(staff.submit("/organiser/money/undo", &[]).await, "reversed 1 transfer");
     let line = import(&shop, "", &file).await["items"][0].take();
-    assert_eq!(line["reason"], "duplicate");
+    assert_eq!(line["reason"], "undone");
     for id in ["unbookedId", "unbookedId", "lineId"] {
         let again = json!({"amount": eur(2_500), "lineId": line[id]});
         assert_eq!(shop.book(&order, "transfers", again).await.expect(StatusCode::OK)["state"], "completed");

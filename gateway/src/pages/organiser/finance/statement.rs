@@ -1,7 +1,8 @@
 //! Previews a bank statement, and books it once staff confirm.
 
+use super::credit_rows::Line;
 use super::ledger::{render_finance_page, render_upload_error};
-use super::statement_lines::{Line, ROWS_MAX, Results, entry_id};
+use super::statement_lines::{ROWS_MAX, Results, entry_id};
 use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
 use crate::pages::organiser::order_transactions::order_id_and_number;
@@ -124,11 +125,15 @@ async fn render(
     mut statement: MatchedStatement,
     preview: Option<StatementPreview>,
 ) -> Result<Response, Problem> {
-    statement.lines.sort_by_key(|line| line.status);
+    statement.lines.sort_by_key(|line| (line.resolution().is_some(), line.status));
+    let keeps_credits = with_retry(|| visit.app.bank_transfers.stores_credits()).await?;
     let mut results = Results::default();
     for line in &statement.lines {
-        let reason = line.status.reason();
-        let result = if reason.is_some() { "doubtful" } else { line.status.as_str() };
+        let (result, reason) = match (line.resolution(), line.status.reason()) {
+            (Some(resolution), _) => (resolution, None),
+            (None, Some(reason)) => ("doubtful", Some(reason)),
+            (None, None) => (line.status.as_str(), None),
+        };
         let review = if let StatementLineStatus::NeedsReview(review) = line.status { Some(review) } else { None };
         let (id, amount) = line.unbooked().map_or((String::new(), line.entry.amount), |it| (it.id, it.amount));
         let mut row = Line::new(&id, &line.entry, amount, review).row(result, None);
@@ -142,6 +147,9 @@ async fn render(
             ..row
         });
         if preview.is_none() {
+            if keeps_credits && line.is_new_in(statement.id) {
+                results.page.new_lines.push(line.id.clone());
+            }
             results.page.booked.extend(line.earlier.iter().map(|it| entry_id(it.order, it.payment)));
             results.page.booked.extend(line.shares.iter().map(|share| entry_id(share.order, share.payment)));
         }

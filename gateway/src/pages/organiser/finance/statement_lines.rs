@@ -1,5 +1,6 @@
 //! The results of a statement import, in which staff assign lines to orders and reverse bookings.
 
+use super::credit_rows::{Line, order_number_in};
 use super::ledger::render_finance_page;
 use crate::common::error::no_such_order;
 use crate::common::time_zones;
@@ -8,51 +9,25 @@ use crate::pages::organiser::order_transactions::{order_id_and_number, order_sta
 use crate::pages::organiser::planner::prices::{format_amount, parse_amount};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, money};
+use crate::pages::shared::view_models::money;
 use crate::pages::shared::visit::Visit;
 use crate::services::{
-    AppState, ManualTransaction, ReviewReason, SHARES_MAX, StatementLineStatus, outstanding_amount, parse_order_id,
-    payer_memo,
+    AppState, ManualTransaction, Reversals, SHARES_MAX, StatementLineStatus, line_key, outstanding_amount,
+    parse_order_id, payer_memo,
 };
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
-use futures::stream::{self, StreamExt};
 use http::StatusCode;
-use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::convert::orders::contact_email;
 use vestibule_engine::{Money, OrderId, PaymentId};
-use vestibule_payments::bank::statement::{Entry, LINES_MAX};
+use vestibule_payments::bank::statement::LINES_MAX;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{MatchedBuyer, ResultCount, StatementPage, StatementRow};
 
-/// Limits on the number of lines shown and the length of their texts, chosen so that all lines fit into one form.
+/// The number of lines shown, chosen so that all fit into one form.
 pub(super) const ROWS_MAX: usize = 300;
-const PAYER_LEN_MAX: usize = 50;
-const TEXT_LEN_MAX: usize = 100;
-/// How many bookings are reversed concurrently.
-const CONCURRENCY: usize = 16;
-
-/// A statement line, serialised into a form field. It needs no signature, because staff may book any amount on their
-/// orders anyway.
-#[derive(Serialize, Deserialize)]
-pub(super) struct Line {
-    /// The id under which `amount` is booked.
-    id: String,
-    day: String,
-    amount: Money,
-    /// The whole amount of a line of which `amount` is the rest.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    whole: Option<Money>,
-    /// Whether the file named no currency.
-    assumed: bool,
-    payer: String,
-    iban: Option<String>,
-    text: String,
-    review: Option<ReviewReason>,
-}
 
 /// The rows of a result page.
 #[derive(Default)]
@@ -64,45 +39,6 @@ pub(super) struct Results {
 /// Identifies a transfer in the form that reverses it.
 pub(super) fn entry_id(order: OrderId, payment: PaymentId) -> String {
     format!("{order}:{payment}")
-}
-
-/// The first word of a text that has the form of an order number. It has no check digits, so it is only a suggestion.
-fn order_number_in(text: &str) -> Option<&str> {
-    let mut words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
-    words.find(|word| parse_order_id(word).is_some_and(|order| order_id_and_number(order).number == *word))
-}
-
-impl Line {
-    pub(super) fn new(id: &str, entry: &Entry, amount: Money, review: Option<ReviewReason>) -> Self {
-        let cut = |text: &str, max| text.chars().take(max).collect::<String>();
-        Self {
-            id: id.to_owned(),
-            day: entry.day.to_string(),
-            amount,
-            whole: Some(entry.amount).filter(|&whole| whole != amount),
-            assumed: entry.is_currency_assumed,
-            payer: cut(&entry.payer, PAYER_LEN_MAX),
-            iban: entry.iban.clone(),
-            text: cut(&entry.text, TEXT_LEN_MAX),
-            review,
-        }
-    }
-
-    pub(super) fn row(&self, result: &'static str, order: Option<OrderId>) -> StatementRow {
-        let noon = |day: Date| time_zones::instant(day.at(12, 0, 0, 0), &time_zones::named(None));
-        let is_open = ["unknown", "doubtful", "check"].contains(&result);
-        StatementRow {
-            day: moment(self.day.parse().ok().and_then(noon).unwrap_or_default(), None),
-            amount: money(self.amount),
-            whole: if is_open { self.whole.map(money) } else { None },
-            payer: self.payer.clone(),
-            text: self.text.clone(),
-            result,
-            order: order.map(order_id_and_number),
-            carried: serde_json::to_string(self).ok().filter(|_| is_open).unwrap_or_default(),
-            ..StatementRow::default()
-        }
-    }
 }
 
 impl Results {
@@ -123,7 +59,8 @@ impl Results {
         let is_refused = self.page.rows.iter().any(|row| row.refused.is_some());
         let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
         let counts = self.counts.into_iter().map(|(result, count)| ResultCount { result, count }).collect();
-        let view = StatementPage { counts, ..self.page };
+        let keeps_credits = with_retry(|| visit.app.bank_transfers.stores_credits()).await?;
+        let view = StatementPage { counts, keeps_credits, ..self.page };
         render_finance_page(caller, visit, status, view).await
     }
 }
@@ -139,6 +76,10 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
         let line: Line = serde_json::from_str(carried)
             .map_err(|_| Problem::malformed("a `line-*` field is not a valid bank statement line"))?;
         let [typed, shown, share] = ["order", "sure", "share"].map(|name| form.text(&format!("{name}-{at}")));
+        // The list of credits keeps the lines for which no order was entered.
+        if typed.is_empty() && form.has("listed") {
+            continue;
+        }
         let done = match parse_order_id(typed).filter(|order| order.to_string() == shown) {
             Some(order) => book(&app, caller, &form, (&line, order, share), &mut results).await,
             None => look_up(&app, caller, &line, typed, &mut results).await,
@@ -152,6 +93,9 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
             }
             done => done?,
         }
+    }
+    if form.has("listed") && results.page.rows.is_empty() {
+        return visit.redirect("/organiser/money/credits?problem=no-order", None, None);
     }
     results.render(caller, visit).await
 }
@@ -184,7 +128,9 @@ async fn look_up(
             total: money(here.order.total),
             status: order_status_view(&here.order, here.order.total),
         });
-        rows.push((StatementRow { buyer, ..line.row("check", Some(order)) }, share));
+        let amount = Money { amount: share, ..line.amount };
+        let reason = with_retry(|| app.bank_transfers.has_manual_transfer(order, amount)).await?.then_some("manual");
+        rows.push((StatementRow { buyer, reason, ..line.row("check", Some(order)) }, share));
     }
     for (row, share) in rows {
         let share = format_amount(share, minor_digits(&line.amount.currency.to_string()));
@@ -228,6 +174,7 @@ async fn book(
 }
 
 /// `POST /organiser/money/undo`: reverses the transfers of an import, or those that the bank has taken back.
+/// Undoing an import also takes its new lines off the list of unmatched credits.
 pub(crate) async fn undo(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
     let app = visit.app.clone();
     caller.organiser()?;
@@ -236,23 +183,19 @@ pub(crate) async fn undo(caller: Caller, visit: Visit, request: Request) -> Resu
     let parse = |id: &str| id.split_once(':').and_then(|(order, id)| Some((order.parse().ok()?, id.parse().ok()?)));
     let fields = form.all("entries");
     let entries: Option<Vec<(OrderId, PaymentId)>> =
-        fields.iter().flat_map(|field| field.split(' ')).take(LINES_MAX * SHARES_MAX).map(parse).collect();
+        fields.iter().flat_map(|field| field.split_whitespace()).take(LINES_MAX * SHARES_MAX).map(parse).collect();
     let entries = entries.ok_or_else(|| Problem::malformed("the form field `entries` is not a list of transfers"))?;
-    let memo = if form.has("byBank") { "Reversed by the bank" } else { "Statement import undone" };
-    let reverse = |(order, payment): (OrderId, PaymentId)| {
-        let payments = &app.payments;
-        async move { (order, with_retry(|| payments.reverse_entry(caller, order, payment, memo, false)).await) }
+    let withdrawn: Option<BTreeSet<_>> = form.text("lines").split_whitespace().take(LINES_MAX).map(line_key).collect();
+    let withdrawn = withdrawn.ok_or_else(|| Problem::malformed("the form field `lines` is not a list of lines"))?;
+    let is_recall = form.has("byBank");
+    let reason = if is_recall { "Reversed by the bank" } else { "Statement import undone" };
+    let reversals = Reversals { entries: &entries, reason, is_recall, withdrawn: &withdrawn };
+    let refused = with_retry(|| app.bank_transfers.reverse_transfers(caller, &reversals)).await?;
+    let page = StatementPage {
+        reversed: Some((entries.len() - refused.len()) as u64),
+        not_reversed: refused.into_iter().map(order_id_and_number).collect(),
+        is_import_undone: !withdrawn.is_empty(),
+        ..StatementPage::default()
     };
-    let mut reversed = 0;
-    let mut refused = Vec::new();
-    let mut results = stream::iter(entries).map(reverse).buffered(CONCURRENCY);
-    while let Some((order, result)) = results.next().await {
-        match result {
-            Ok(_) => reversed += 1,
-            Err(problem) if problem.status().is_client_error() => refused.push(order_id_and_number(order)),
-            Err(problem) => return Err(problem),
-        }
-    }
-    let page = StatementPage { reversed: Some(reversed), not_reversed: refused, ..StatementPage::default() };
     Results { page, ..Results::default() }.render(caller, visit).await
 }
