@@ -26,6 +26,8 @@ pub(crate) enum Feature {
     EndedRoomNotices,
     /// The engine merges a change of settings or of a profile, and refuses one that would overwrite somebody else's.
     SettingsPatches,
+    /// The directory stores unmatched credits, and a line can be booked beside an equal manual transfer.
+    UnmatchedCredits,
     /// An unconfirmed account can ask for another address.
     AddressCorrection,
     /// A seat map can have the outlines of its stage and its standing areas.
@@ -37,6 +39,7 @@ impl Feature {
         match self {
             Self::Reissue
             | Self::KeyOwners
+            | Self::UnmatchedCredits
             | Self::UnnamedChannelCodes
             | Self::EndedRoomNotices
             | Self::AddressCorrection

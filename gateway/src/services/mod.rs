@@ -53,13 +53,16 @@ pub(crate) use back_office::sales_report::{
 };
 pub(crate) use back_office::totals::Amounts;
 pub(crate) use bank_transfers::bank_statements::{MatchedStatement, StatementFile};
-pub(crate) use bank_transfers::line_bookings::{SHARES_MAX, split_id};
+pub(crate) use bank_transfers::credit_store::Credit;
+pub(crate) use bank_transfers::line_bookings::{SHARES_MAX, line_key, split_id};
+pub(crate) use bank_transfers::line_reversals::Reversals;
 pub(crate) use bank_transfers::payer_memo::{payer_ibans, payer_memo};
 pub(crate) use bank_transfers::statement_mapping::{mapping_parameters, parse_mapping};
 pub(crate) use bank_transfers::statement_matching::{
     DebitStatus, ReviewReason, StatementDebit, StatementLine, StatementLineStatus, outstanding_amount,
 };
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
+pub(crate) use bank_transfers::unmatched_credits::{CreditList, CreditSelection};
 pub(crate) use catalogue::events::EventChange;
 pub(crate) use catalogue::listed_prices::ListedPrices;
 pub(crate) use catalogue::profiles::{
