@@ -3,11 +3,12 @@
 use super::sample::{AnyPage, add_variant, find_name, form_state};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::views::{
-    Awaited, AwaitedTransfer, BankDetail, Checkout, Forms, Invoice, LedgerPart, LedgerSumRow, LineReportView,
-    MatchedBuyer, MoneyPage, MoneyRow, Notice, Order, OrderFinances, OrderLink, OrderState, OrderStatusView,
-    OrganiserOrder, Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutFileLine, PayoutLedgerLine, PayoutPage,
-    PayoutRow, ProviderAccount, RefundDue, ResultCount, SaleTerms, SandboxPage, SkippedFileRow, SkippedLineRow,
-    StatementPage, StatementPreview, StatementQuestion, StatementRow, TransferForm, UnmatchedPaymentRow, Unreadable,
+    Awaited, AwaitedTransfer, BankDetail, Checkout, CreditListView, CreditRow, CreditsPage, Forms, Invoice, LedgerPart,
+    LedgerSumRow, LineReportView, MatchedBuyer, MoneyPage, MoneyRow, Notice, Order, OrderFinances, OrderLink,
+    OrderState, OrderStatusView, OrganiserOrder, Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutFileLine,
+    PayoutLedgerLine, PayoutPage, PayoutRow, ProviderAccount, RefundDue, ResultCount, SaleTerms, SandboxPage,
+    SkippedFileRow, SkippedLineRow, StatementPage, StatementPreview, StatementQuestion, StatementRow, TransferForm,
+    UnmatchedPaymentRow, Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -176,6 +177,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         ("iban", "DE89370400440532013000"),
     ];
     let full = MoneyPage {
+        credits: CreditListView::default(),
         forms: form_state(&values, &[], Some("bank")),
         ledger: Some(ledger.clone()),
         owing: owing.into(),
@@ -201,6 +203,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     }
     let finance = add_variant(samples, "money-books", "restored").view::<MoneyPage>();
     finance.are_refunds_paused = true;
+    finance.credits = credits(true);
     finance.unmatched_payments = vec![UnmatchedPaymentRow {
         id: "5f3a9c01d2e4b687".to_owned(),
         order_number: "4-0267".to_owned(),
@@ -292,6 +295,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         page(samples, "office-report", name, "/organiser/money", Box::new(view));
     }
     add_statement_steps(samples);
+    add_credit_pages(samples);
     let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {
         label: "charge pi_3QxT7bLkdIwHu7ix0Zr8Kq2M".to_owned(),
         result,
@@ -308,6 +312,41 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         report: line_report(true, "transaction header"),
     };
     page(samples, "office-report", "payout", "/organiser/money", Box::new(view));
+}
+
+fn credits(is_open: bool) -> CreditListView {
+    let row = |(at, closed): (usize, &'static str)| {
+        let mut line = StatementRow { day: moment(OPENING), amount: euros(75), result: closed, ..Default::default() };
+        let has_details = is_open && at == 0;
+        if is_open {
+            line.result = "unknown";
+            line.carried = "line".to_owned();
+            line.reason = (at == 1).then_some("currency-listed");
+            line.orders = line.reason.iter().map(|_| order()).collect();
+        }
+        if has_details {
+            line.payer = "Ann Byrne".to_owned();
+            line.text = "Tickets for Saturday".to_owned();
+            line.whole = Some(euros(150));
+        }
+        let iban = has_details.then(|| "DE02120300000000202051".to_owned());
+        CreditRow { line, iban, is_erased: at == 1, selection: format!("line {at}") }
+    };
+    let rows = ["returned", "dismissed", "recalled"].into_iter().enumerate().map(row).collect();
+    CreditListView { rows, is_open, total: 53, next_cursor: Some("20270108-5f".to_owned()) }
+}
+
+fn add_credit_pages(samples: &mut Vec<Sample>) {
+    let mut add = |name: &str, view: CreditsPage| {
+        page(samples, "office-report", &format!("credits-{name}"), "/organiser/money", Box::new(view));
+    };
+    add("empty", CreditsPage::default());
+    for done in ["return", "dismiss", "reopen", "erase", "delete"] {
+        add(done, CreditsPage { credits: credits(done != "delete"), done: Some(done), problem: None });
+    }
+    for problem in ["none", "changed", "no-order"] {
+        add(problem, CreditsPage { credits: credits(true), done: None, problem: Some(problem) });
+    }
 }
 
 /// A report with three lines of each of these kinds.
@@ -351,7 +390,7 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         let page = add_variant(samples, "statement-empty", about).view::<StatementPage>();
         page.preview.insert(preview.clone()).question = Some(question);
     }
-    let reasons = ["currency", "date", "split", "batch", "duplicate", "reversed", "undone"];
+    let reasons = ["currency", "date", "split", "batch", "duplicate", "reversed", "undone", "manual"];
     for (name, preview) in [("preview", Some(preview)), ("booked", None)] {
         let sample = add_variant(samples, "statement-empty", name);
         let rows = reasons.map(|reason| StatementRow { reason: Some(reason), ..row("doubtful", "") }).into();
@@ -363,6 +402,8 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         let page = sample.view::<StatementPage>();
         page.preview = preview;
         page.booked = vec!["transfer".to_owned()];
+        page.new_lines = vec!["line".to_owned()];
+        page.keeps_credits = true;
         page.has_balance_mismatch = true;
         page.more_debits = 2;
         let file = |name: &str| SkippedFileRow { name: name.to_owned(), is_csv: name.ends_with(".csv") };
@@ -376,6 +417,7 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
     }
     let page = add_variant(samples, "statement-empty", "undone").view::<StatementPage>();
     page.reversed = Some(12);
+    page.is_import_undone = true;
     page.not_reversed = vec![order()];
 }
 

@@ -1,6 +1,6 @@
 //! Payment pages for buyers, and finance pages for organisers.
 
-use super::{Forms, Moment, Money, OrderLink, PageView, ReceiptJournalView};
+use super::{CreditListView, Forms, Moment, Money, OrderLink, PageView, ReceiptJournalView};
 use serde::Serialize;
 
 /// The page of a payment in the sandbox.
@@ -61,6 +61,8 @@ pub struct MoneyPage {
     pub are_refunds_paused: bool,
     /// The payments that no order has a record of.
     pub unmatched_payments: Vec<UnmatchedPaymentRow>,
+    /// The oldest credits of bank statements that await a decision.
+    pub credits: CreditListView,
     pub shortfalls: Vec<ShortfallRow>,
 }
 

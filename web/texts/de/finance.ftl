@@ -134,7 +134,7 @@ statement-assign = Nicht zugeordnete und zu prüfende Überweisungen wurden nich
 statement-sure = Es wurde noch nichts erfasst. Prüfen Sie die Bestellungen und Beträge und bestätigen Sie dann.
 statement-next = Bestellungen suchen
 statement-number = Bestellnr.
-statement-refused = Wir konnten die Überweisung nicht zuordnen. Prüfen Sie Bestellnummer, Betrag und Währung.
+statement-refused = Wir konnten die Überweisung nicht zuordnen. Prüfen Sie Bestellnummer, Betrag und Währung. Vielleicht hat sie auch schon jemand zugeordnet, zurücküberwiesen oder verworfen.
 statement-assign-button = Zuordnung bestätigen
 statement-preview = Dies ist eine Vorschau. Zahlungen werden erst erfasst, wenn Sie bestätigen.
 statement-book = { $count ->
@@ -199,6 +199,44 @@ statement-not-reversed = Die Überweisungen dieser Bestellungen ließen sich nic
 statement-paid-from = Bezahlt vom Konto:
 statement-empty = Dieser Kontoauszug enthält keine Zahlungseingänge.
 statement-rest = Von dieser Überweisung über { $whole } sind { $amount } noch nicht zugeordnet.
+statement-why-manual = Für diese Bestellung wurde bereits eine Überweisung über diesen Betrag von Hand erfasst. Bestätigen Sie nur, wenn dies eine zusätzliche Zahlung ist. Andernfalls verwerfen Sie sie unter „Nicht zugeordnete Zahlungseingänge“.
+statement-why-currency-listed = Die Datei nannte keine Währung, und die Bestellung lautet nicht auf Ihre Standardwährung. Verwerfen Sie diesen Zahlungseingang und importieren Sie die Datei erneut mit der richtigen Währung.
+statement-returned = Zurücküberwiesen
+statement-dismissed = Verworfen
+statement-recalled = Von der Bank zurückgerufen
+statement-kept = Beträge, die Sie nicht zuordnen, bleiben unter „Finanzen“ aufgeführt.
+statement-undo-lines = Die nicht zugeordneten Zahlungseingänge aus diesem Import werden entfernt, sofern Sie sie seitdem nicht bearbeitet haben.
+statement-undone = Wir haben die nicht zugeordneten Zahlungseingänge dieses Imports entfernt. Um sie wieder aufzuführen, importieren Sie die Datei erneut.
+
+## Unmatched credits
+
+credits = Nicht zugeordnete Zahlungseingänge
+credits-closed = Zurücküberwiesene und verworfene Zahlungseingänge
+credits-show = Nicht zugeordnete Zahlungseingänge anzeigen
+credits-all = Alle { $count } Zahlungseingänge anzeigen
+credits-next = Nächste Seite
+credits-text = { $count ->
+    [one] { $count } Zahlungseingang aus Ihren Kontoauszügen ist nicht vollständig zugeordnet.
+   *[other] { $count } Zahlungseingänge aus Ihren Kontoauszügen sind nicht vollständig zugeordnet.
+} Geben Sie zum Zuordnen eine Bestellnummer ein, zum Aufteilen mehrere.
+credits-empty = Diese Liste enthält keine Zahlungseingänge.
+credits-erased = Absender gelöscht
+credits-no-payer = Absender unbekannt
+credits-actions-open = Wählen Sie Zahlungseingänge aus, die Sie zurücküberwiesen haben oder verwerfen möchten. Beides löscht Absender und Verwendungszweck. Löschen Sie nur diese Angaben, bleibt der Betrag in der Liste.
+credits-actions-closed = Öffnen Sie einen Zahlungseingang wieder, um ihn doch noch zuzuordnen. Ein gelöschter erscheint wieder, wenn Sie seinen Kontoauszug erneut importieren.
+credits-return = Als zurücküberwiesen markieren
+credits-dismiss = Verwerfen
+credits-erase = Absender und Text löschen
+credits-reopen = Wieder öffnen
+credits-delete = Löschen
+credits-done-return = Wir haben die ausgewählten Zahlungseingänge als zurücküberwiesen markiert.
+credits-done-dismiss = Wir haben die ausgewählten Zahlungseingänge verworfen.
+credits-done-erase = Wir haben Absender und Verwendungszweck der ausgewählten Zahlungseingänge gelöscht.
+credits-done-reopen = Wir haben die ausgewählten Zahlungseingänge wieder geöffnet.
+credits-done-delete = Wir haben die ausgewählten Zahlungseingänge gelöscht.
+credits-problem-none = Bitte wählen Sie mindestens einen Zahlungseingang aus.
+credits-problem-no-order = Bitte geben Sie neben dem Zahlungseingang, den Sie zuordnen möchten, eine Bestellnummer ein.
+credits-problem-changed = Es wurde nichts gespeichert, weil jemand einen der ausgewählten Zahlungseingänge geändert hat. Bitte prüfen Sie die Liste und versuchen Sie es erneut.
 
 ## Die Zeilen eines Kontoauszugs oder einer Auszahlungsliste
 

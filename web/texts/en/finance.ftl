@@ -134,7 +134,7 @@ statement-assign = Transfers that are unmatched or need review haven’t been re
 statement-sure = Nothing has been recorded yet. Check the orders and amounts, then confirm.
 statement-next = Find orders
 statement-number = Order number
-statement-refused = We couldn’t match this transfer. Check the order number, amount and currency.
+statement-refused = We couldn’t match this transfer. Check the order number, amount and currency. Somebody may also have matched, returned or dismissed it already.
 statement-assign-button = Confirm matches
 statement-preview = This is a preview. No payments will be recorded until you confirm.
 statement-book = { $count ->
@@ -199,6 +199,44 @@ statement-not-reversed = We couldn’t reverse the transfers for these orders. T
 statement-paid-from = Paid from:
 statement-empty = This statement has no incoming payments.
 statement-rest = { $amount } of this transfer of { $whole } hasn’t been matched yet.
+statement-why-manual = This order already has a transfer of this amount that was recorded by hand. Confirm only if this is an additional payment. Otherwise, dismiss it under “Unmatched credits”.
+statement-why-currency-listed = The file had no currency, and the order isn’t in your default currency. Dismiss this credit, and import the file again with the right currency.
+statement-returned = Returned
+statement-dismissed = Dismissed
+statement-recalled = Recalled by the bank
+statement-kept = Any money that you don’t match stays listed under Finance.
+statement-undo-lines = The credits that this import added to your unmatched credits will be removed, unless you’ve worked on them since.
+statement-undone = We’ve removed this import’s unmatched credits. To list them again, import the file again.
+
+## Unmatched credits
+
+credits = Unmatched credits
+credits-closed = Returned and dismissed credits
+credits-show = Show unmatched credits
+credits-all = Show all { $count } credits
+credits-next = Next page
+credits-text = { $count ->
+    [one] { $count } credit from your bank statements isn’t fully matched to an order.
+   *[other] { $count } credits from your bank statements aren’t fully matched to an order.
+} Enter an order number to match one, or several numbers to split it.
+credits-empty = There are no credits in this list.
+credits-erased = Payer erased
+credits-no-payer = Unknown payer
+credits-actions-open = Select credits that you’ve paid back through your bank, or that you want to dismiss. Both delete the payer and text. Erasing deletes only those, and keeps the amount listed.
+credits-actions-closed = Reopen a credit to match it after all. A deleted credit is listed again if you import its statement again.
+credits-return = Mark as returned
+credits-dismiss = Dismiss
+credits-erase = Erase payer and text
+credits-reopen = Reopen
+credits-delete = Delete
+credits-done-return = We’ve marked the selected credits as returned.
+credits-done-dismiss = We’ve dismissed the selected credits.
+credits-done-erase = We’ve erased the payer and text of the selected credits.
+credits-done-reopen = We’ve reopened the selected credits.
+credits-done-delete = We’ve deleted the selected credits.
+credits-problem-none = Please select at least one credit.
+credits-problem-no-order = Please enter an order number beside the credit that you want to match.
+credits-problem-changed = Nothing was saved, because somebody has changed one of the selected credits. Please check the list and try again.
 
 ## The lines of a statement or payout report
 
