@@ -9,7 +9,7 @@ mod money;
 
 use crate::protocol::movements::SALE_CHANGES_MAX;
 use crate::shard::Shard;
-use crate::{OrderId, OrderMovements, OrderView, SaleCause, SaleChange, Timestamp, TransactionKind, TransactionState};
+use crate::{OrderId, OrderMovements, OrderView, SaleCause, Timestamp, TransactionKind, TransactionState};
 use balance::Balance;
 
 impl Shard {
