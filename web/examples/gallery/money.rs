@@ -137,7 +137,7 @@ fn rows() -> Vec<MoneyRow> {
         let method = method.to_owned();
         MoneyRow {
             at: moment(OPENING + HOUR),
-            recorded_at: (method == "transfer").then(|| moment(OPENING + 48 * HOUR)),
+            recorded_at: ["transfer", "cash"].contains(&&*method).then(|| moment(OPENING + 48 * HOUR)),
             kind,
             state,
             method,

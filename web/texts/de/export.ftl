@@ -161,6 +161,7 @@ export-ledger-order-id = Bestell-ID
 export-ledger-show = Vorstellung
 export-ledger-reference = Referenz
 export-ledger-id = Kennung
+export-ledger-not-in-cash-up = nicht im Kassenabschluss
 export-ledger-recorded-on = Erfasst am
 export-ledger-written-off = Abgeschrieben
 export-ledger-kind-payment = Zahlung

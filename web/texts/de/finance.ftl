@@ -23,6 +23,7 @@ finance-method-none = Ohne Zahlung
 finance-look = Filter anwenden
 finance-paid = Eingegangen
 finance-refunded = Erstattet
+finance-recorded-late = Erfasst am { $day }, daher nicht im Kassenabschluss
 finance-recorded-on = Erfasst am { $day }
 finance-withdrawn = Rückbuchungen
 finance-net = Saldo

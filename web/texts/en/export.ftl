@@ -161,6 +161,7 @@ export-ledger-order-id = Order id
 export-ledger-show = Show
 export-ledger-reference = Reference
 export-ledger-id = Id
+export-ledger-not-in-cash-up = not in the cash-up
 export-ledger-recorded-on = Recorded on
 export-ledger-written-off = Written off
 export-ledger-kind-payment = Payment

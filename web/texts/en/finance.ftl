@@ -23,6 +23,7 @@ finance-method-none = No payment
 finance-look = Apply filters
 finance-paid = Received
 finance-refunded = Refunded
+finance-recorded-late = Recorded on { $day }, so not in the cash-up
 finance-recorded-on = Recorded on { $day }
 finance-withdrawn = Chargebacks
 finance-net = Net

@@ -80,8 +80,10 @@ impl Shard {
         }
 
         let now = self.state.now;
-        // A transfer that was entered by mistake never happened, so its correction counts on the same day.
-        let is_correction = !is_recall && entry.payment_method == BY_TRANSFER && self.state.rules().dates_movements;
+        // An entry that was made by mistake never happened, so its correction counts on the same day. The counter's entries
+        // are the exception, because a cash-up shows what each clerk did.
+        let is_outside_counter = entry.payment_method == BY_TRANSFER || entry.moved_at < Some(entry.begun_at);
+        let is_correction = !is_recall && is_outside_counter && self.state.rules().dates_movements;
         let returned_at = if is_correction { entry.moved_at.unwrap_or(now) } else { now };
         let mut booked_at = returned_at;
         self.begin_sale_change(id);

@@ -152,11 +152,14 @@ impl Ledger {
             let kind = ledger_line_kind(line);
             let sums = ledger_totals(Totals::of_line(line), line.amount.currency);
             let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
-            let texts = [
-                local.strftime("%H:%M:%S").to_string(),
-                ledger_line_method(line).to_owned(),
-                words.entry(kind).or_insert_with(|| export_text("ledger", &format!("kind-{kind}"), language)).clone(),
-            ];
+            let recorded_on = time_zones::day(*recorded_at, &zone);
+            let mut what =
+                words.entry(kind).or_insert_with(|| export_text("ledger", &format!("kind-{kind}"), language)).clone();
+            // A cash-up lists only what was entered on its own day.
+            if tender_of(&line.payment_method).is_some() && recorded_on != local.date() {
+                what = format!("{what} ({})", export_text("ledger", "not-in-cash-up", language));
+            }
+            let texts = [local.strftime("%H:%M:%S").to_string(), ledger_line_method(line).to_owned(), what];
             let ids = [
                 line.amount.currency.to_string(),
                 order_number(line.order),
@@ -167,7 +170,7 @@ impl Ledger {
             ];
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
             let cells = cells.chain(sums.columns.map(Cell::Money)).chain(ids.map(Cell::Text));
-            cells.chain([Cell::Money(sums.written_off), Cell::Day(time_zones::day(*recorded_at, &zone))]).collect()
+            cells.chain([Cell::Money(sums.written_off), Cell::Day(recorded_on)]).collect()
         });
         let columns = "day time method kind paid refunded withdrawn net currency order show reference id order-id written-off recorded-on";
         let mut heads = headers("ledger", columns, language);

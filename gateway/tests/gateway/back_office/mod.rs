@@ -1,6 +1,8 @@
 //! Tests of `services/back_office`, through the API and the pages.
 
+mod booking_days;
 mod books_agree;
+mod books_by_day;
 mod box_office;
 mod cash_up;
 mod demand;
