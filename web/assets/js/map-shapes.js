@@ -84,8 +84,9 @@ export class MapShapes {
       shown.length * size * LINE_HEIGHT <= spot.height * scale * (size > 12 ? 0.6 : 1) &&
       shown.every((line) => names.widthOf(line, size) <= spot.width * scale * (size > 12 ? 0.7 : 0.95));
     const choices = lines.map((_, omitted) => lines.slice(0, lines.length - omitted));
-    // In a narrow area, the name is wrapped. If even that fails, the price stands alone.
-    const wrapped = choices.flatMap(([name, ...rest]) => [[name, ...rest], [...name.split(" "), ...rest]]);
+    // In a narrow area, lines are wrapped. If even the name does not fit, the price stands alone.
+    const wrap = (/** @type {string} */ line) => line.split(" ");
+    const wrapped = choices.flatMap(([name, ...rest]) => [[name, ...rest], [name, ...rest.flatMap(wrap)], [name, ...rest].flatMap(wrap)]);
     for (const shown of [...wrapped, lines.slice(1, 2)]) {
       const size = shown.length && FONT_SIZES.find((size) => fits(shown, size));
       if (!size) continue;

@@ -133,7 +133,7 @@ export class SeatMap {
     const bottom = Math.max(...boxes.map((box) => box.bottom)) + 1.2 * pitch;
     // The label of the stage does not shrink with the plan.
     const head = Math.min(height / 2, this.head + (above === 4 ? 30 : 0));
-    const scale = Math.min(SEAT_FITTED / pitch, (width * 0.98) / (right - left), ((height - head) * 0.98) / (bottom - top));
+    const scale = Math.min(SEAT_FITTED / pitch, (width * 0.98) / (right - left), ((height - head) * 0.96) / (bottom - top));
     return { x: (left + right) / 2, y: (top + bottom) / 2 - head / 2 / scale, scale };
   }
 

@@ -4,9 +4,11 @@ import { css } from "./seat-painter.js";
 import { FREE } from "./venue.js";
 
 /** @typedef {import("./polygon.js").Point} Point */
+/** @typedef {import("./seat-painter.js").Colour} Colour */
 
 const SEAT_MAX = 11; // CSS pixels between seats from which seats are always shown
 const FONT_SIZES = [14, 12, 10, 9];
+const TINTS_MAX = 6; // more price bands than this are told apart only in their full colours
 
 export class SectionOverview {
   /**
@@ -36,18 +38,20 @@ export class SectionOverview {
     const bands = this.shapes.map((shape) => this.cheapestBand(shape.seats));
     ctx.lineJoin = "round";
     ctx.lineWidth = Math.max(1, map.seatSize);
-    this.shapes.forEach((shape, index) => {
+    const strength = map.venue.categories.length > TINTS_MAX ? 1 : 0.4;
+    const inks = this.shapes.map((shape, index) => {
       shape.path = new Path2D();
       for (const point of shape.outline) shape.path.lineTo(...map.toScreen(...point));
       shape.path.closePath();
-      const [colour, share] = bands[index] < 0 ? [palette.edge, 0.2] : [palette.categories[bands[index] % palette.categories.length], 0.4];
+      const [colour, share] = bands[index] < 0 ? [palette.edge, 0.2] : [palette.categories[bands[index] % palette.categories.length], strength];
       const tint = (/** @type {number} */ part) => palette.background[part] * (1 - share) + colour[part] * share;
       ctx.fillStyle = ctx.strokeStyle = css([tint(0), tint(1), tint(2)]);
       ctx.fill(shape.path);
       ctx.stroke(shape.path);
+      return share === 1 && contrast(colour, palette.background) > contrast(colour, palette.ink) ? palette.background : palette.ink;
     });
     map.names.drawStage();
-    this.shapes.forEach((shape, index) => this.label(shape, this.prices[bands[index]]?.labels ?? []));
+    this.shapes.forEach((shape, index) => this.label(shape, this.prices[bands[index]]?.labels ?? [], inks[index]));
   }
 
   /** The category of the cheapest free seat that the price filter admits; -1 if there is none. @param {number[]} seats */
@@ -61,9 +65,9 @@ export class SectionOverview {
     return band;
   }
 
-  /** Writes the most that fits into a section: "Upper 214" may become "214". @param {SectionOverview["shapes"][0]} shape @param {string[]} prices */
-  label(shape, prices) {
-    const { names, ctx, palette, size: { ratio } } = this.map;
+  /** Writes the most that fits into a section: "Upper 214" may become "214". @param {SectionOverview["shapes"][0]} shape @param {string[]} prices @param {Colour} ink */
+  label(shape, prices, ink) {
+    const { names, ctx, size: { ratio } } = this.map;
     const [x, y] = this.map.toScreen(shape.x, shape.y);
     const short = shape.name.replace(/^.*[\s-](?=\S{1,4}$)/, "");
     const isInside = (/** @type {number} */ x, /** @type {number} */ y) => ctx.isPointInPath(shape.path, x * ratio, y * ratio) || ctx.isPointInStroke(shape.path, x * ratio, y * ratio);
@@ -71,10 +75,17 @@ export class SectionOverview {
       for (const size of FONT_SIZES.filter((size) => size <= Math.max(10, 3 * this.map.seatSize))) {
         const yOf = (/** @type {number} */ line) => y + (line - (lines.length - 1) / 2) * size * 1.1;
         if (!lines.every((text, line) => [-0.53, 0.53].every((side) => isInside(x + side * names.widthOf(text, size), yOf(line))))) continue;
-        return lines.forEach((text, line) => names.place(text, x, yOf(line), size, palette.ink));
+        return lines.forEach((text, line) => names.place(text, x, yOf(line), size, ink));
       }
     }
   }
+}
+
+/** The contrast ratio of WCAG, approximately. @param {Colour} one @param {Colour} other */
+function contrast(one, other) {
+  const luminance = (/** @type {Colour} */ colour) => [0.2126, 0.7152, 0.0722].reduce((sum, weight, part) => sum + weight * (colour[part] / 255) ** 2.2, 0.05);
+  const ratio = luminance(one) / luminance(other);
+  return Math.max(ratio, 1 / ratio);
 }
 
 /** Andrew's monotone chain. @param {Point[]} points */
