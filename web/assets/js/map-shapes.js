@@ -82,7 +82,7 @@ export class MapShapes {
     const [x, y] = this.map.toScreen(spot.x, spot.y);
     const fits = (/** @type {string[]} */ shown, /** @type {number} */ size) =>
       shown.length * size * LINE_HEIGHT <= spot.height * scale * (size > 12 ? 0.6 : 1) &&
-      shown.every((line) => names.widthOf(line, size) <= spot.width * scale * (size > 12 ? 0.7 : 0.95));
+      shown.every((line) => names.widthOf(line, size) <= spot.width * scale * (size > 12 ? 0.7 : 0.85));
     const choices = lines.map((_, omitted) => lines.slice(0, lines.length - omitted));
     // In a narrow area, lines are wrapped. If even the name does not fit, the price stands alone.
     const wrap = (/** @type {string} */ line) => line.split(" ");

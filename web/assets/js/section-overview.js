@@ -74,7 +74,11 @@ export class SectionOverview {
     for (const lines of [...[shape.name, short].flatMap((name) => prices.map((price) => [name, price])), [shape.name], [short]]) {
       for (const size of FONT_SIZES.filter((size) => size <= Math.max(10, 3 * this.map.seatSize))) {
         const yOf = (/** @type {number} */ line) => y + (line - (lines.length - 1) / 2) * size * 1.1;
-        if (!lines.every((text, line) => [-0.53, 0.53].every((side) => isInside(x + side * names.widthOf(text, size), yOf(line))))) continue;
+        // Letters in the colour of the background would vanish beyond the edge.
+        const rises = ink === this.map.palette.background ? [-0.45 * size, 0.4 * size] : [0];
+        const fits = (/** @type {string} */ text, /** @type {number} */ line) =>
+          [-0.53, 0.53].every((side) => rises.every((rise) => isInside(x + side * names.widthOf(text, size), yOf(line) + rise)));
+        if (!lines.every(fits)) continue;
         return lines.forEach((text, line) => names.place(text, x, yOf(line), size, ink));
       }
     }
