@@ -233,7 +233,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     }
     if let Some(report) = sample.get_mut::<SalesReport>() {
         report.show.title = other();
-        for line in report.categories.iter_mut().chain(&mut report.channels) {
+        for line in report.revenue.iter_mut().flat_map(|it| it.categories.iter_mut().chain(&mut it.channels)) {
             match &mut line.by {
                 SoldBy::Category { name } | SoldBy::Channel { name: Some(name) } => *name = other(),
                 SoldBy::Day { .. } | SoldBy::Channel { name: None } => {}
