@@ -98,7 +98,7 @@ impl BankTransferService {
         let keys: Vec<_> = ids.iter().filter_map(|id| line_key(id)).collect();
         let stored = self.load_credits(organisation, &keys).await?;
         let mut orders = Orders::new();
-        let mut bookings = self.find_bookings((organisation, &groups), ids.into_iter().collect(), &mut orders).await?;
+        let bookings = self.find_bookings((organisation, &groups), ids.into_iter().collect(), &mut orders).await?;
         self.load_orders(organisation, referenced, &mut orders).await?;
         for line in &mut report.skipped {
             line.orders.retain(|order| orders.get(order).is_some_and(Option::is_some));

@@ -238,7 +238,7 @@ impl BankTransferService {
         if let Some(credit) = credit
             && (total.is_some() || credit.returned > 0 || credit.dismissed > 0)
         {
-            if amount.currency != credit.amount.currency {
+            if booked_before.is_some() && amount.currency != credit.amount.currency {
                 return Err(refused(&format!("this line is in {}", credit.amount.currency)));
             }
             total = Some(credit.amount.amount.saturating_sub(settled_amount(credit, &bookings)));

@@ -67,7 +67,7 @@ async fn unmatched_credit_is_listed_once_and_only_for_its_organisation() {
         assert_text(staff.open("/organiser/money").await, words);
     }
 
-    let other = Shop::open(shop.world.another_gateway(), "org_2").await;
+    let other = Shop::open(shop.world.another_gateway(), "Opera").await;
     assert_eq!(open(&other).await, NONE);
     act(&other, "dismiss", &credit).await.expect_problem(422, "out_of_bounds");
 }
@@ -172,7 +172,7 @@ async fn page_dismisses_and_reopens_the_selected_credits() {
     let page = staff.open(&format!("{LIST}?status=closed")).await;
     assert!(page.contains("€75") && !page.contains("Cy Doe"), "{}", page.html);
     assert_text(staff.submit(LIST, &[("action", "reopen"), ("credits", &selection)]).await, "Unknown payer");
-    assert_text(staff.open("/organiser/audit").await, "Dismissed unmatched credits");
+    assert_text(staff.open("/organiser/log").await, "Dismissed unmatched credits");
 }
 
 #[tokio::test(start_paused = true)]

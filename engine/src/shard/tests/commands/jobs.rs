@@ -307,7 +307,9 @@ fn book_separate_transfer() -> Entry {
     }
     Entry {
         verb: "bookseparate",
-        read: |Line { words, .. }| line(parse_payment_id(words[0]).0, words[1].parse().unwrap(), option(words, "line")),
+        read: |Line { words, .. }| {
+            line(transactions::parse_payment_id(words[0]).0, words[1].parse().unwrap(), &words[2]["line=".len()..])
+        },
         samples: vec![(10_535, line(7, 10_000, "line"))],
         valid_cases: vec![(line(7, 10_000, ""), no_setup)],
         refusal_cases: |_| {
