@@ -126,6 +126,23 @@ fn camera_scans_tickets_online_and_offline() {
     assert!(["Duplicate entry", "North", "South"].iter().all(|it| conflict.contains(it)), "{conflict}");
     laptop.screenshot("check-in-desktop");
 
+    // A paired device takes a new pairing code, but not a wrong one.
+    laptop.fill_in("#door", "West");
+    laptop.click("#pair .button");
+    laptop.wait_for("#pairing .qr");
+    let link = laptop.run("return document.querySelector('#pairing-link').value");
+    let link = link.as_str().expect("a link");
+    phone.click("#conflicts [data-dismiss]");
+    phone.send_keys(format!("{scanner}#key=vst_wrong&door=East").chars().chain([ENTER]));
+    verdict(&phone, "pairing-refused");
+    phone.send_keys(link.replace(&showtime, "showtime_1").chars().chain([ENTER]));
+    verdict(&phone, "pairing-other");
+    assert_eq!(phone.wait_for("#door-title"), "North");
+    phone.send_keys(link.chars().chain([ENTER]));
+    verdict(&phone, "pairing-paired");
+    assert_eq!(phone.wait_for("#door-title"), "West");
+    phone.click("#open-conflicts");
+
     // The scanner clears its verdicts, so axe checks copies of them. The last one has the search results.
     laptop.open(&format!("{}/tickets/find", cluster.urls()[0]));
     for page in pages.take() {
@@ -138,4 +155,63 @@ fn camera_scans_tickets_online_and_offline() {
     laptop.run("document.querySelector('#search-form').closest('dialog').showModal()");
     axe::check(&laptop, "the search over a verdict");
     axe::check(&phone, "conflicts");
+}
+
+#[test]
+fn sign_out_keeps_unsynced_scans_and_clears_the_rest() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let mut cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let showtime = cluster.sell(&token, &["--method", "passthrough"]);
+    let scanner = format!("{}/door/{showtime}", cluster.urls()[0]);
+    let arrivals = format!("{}/organiser/showtimes/{showtime}/door", cluster.urls()[0]);
+    let laptop = driver.window(DESKTOP.0, DESKTOP.1);
+    laptop.open(&sale_url(&cluster, &showtime));
+    laptop.click("#best .row button.button");
+    laptop.wait_for(HOLD_TIMER);
+    laptop.click(".basket button[form=seats]");
+    pay(&laptop, 2);
+    laptop.wait_for("[data-kept-for-now]");
+    let url = laptop.url();
+    let order = url.split(['/', '?']).find(|part| part.starts_with("order_")).expect("the order's page");
+    let passes = cluster.call(&token, "GET", &format!("/orders/{order}/passes"), &serde_json::Value::Null);
+    let code = passes["items"][0]["code"].as_str().expect("a code");
+
+    sign_in(&laptop, &cluster, &[]);
+    laptop.wait_for("a[href^='/organiser/showtimes/']");
+    laptop.open(&scanner);
+    laptop.fill_in("#door-name", "North");
+    laptop.click("#door-form button");
+    laptop.wait_for("#connection[data-state=online][data-offline-ready]");
+    laptop.run("localStorage.setItem('private', '1'); sessionStorage.setItem('private', '1')");
+    cluster.kill_gateways();
+    laptop.send_keys(code.chars().chain([ENTER]));
+    read_verdict(&laptop, "valid");
+    laptop.open("about:blank");
+    cluster.start_gateways();
+    eventually("the gateway serves again", || {
+        std::net::TcpStream::connect(cluster.http_address()).ok()?;
+        laptop.open(&arrivals);
+        laptop.text(".stats")
+    });
+    laptop.run("document.querySelector('form[action=\"/organiser/sign-out\"]').submit()");
+
+    assert!(laptop.wait_for("#stranded").contains("Scans not yet synced: 1"));
+    axe::check(&laptop, "unsynced scans after a sign-out");
+    let stored = laptop.run_async(
+        "const done = arguments[0];
+        (async () => {
+            const { Store } = await import(new URL('store.js', document.querySelector('script[src]').src));
+            const list = await new Store(document.body.dataset.showtime).get('settings', 'list');
+            const pages = (await caches.keys()).filter(name => !name.startsWith('page:/door/'));
+            done([Boolean(list), pages, localStorage.length, sessionStorage.length, document.cookie]);
+        })()",
+    );
+    assert_eq!(stored, serde_json::json!([false, [], 0, 0, ""]));
+
+    sign_in(&laptop, &cluster, &[]);
+    laptop.wait_for("a[href^='/organiser/showtimes/']");
+    laptop.open(&scanner);
+    eventually("the scan is synced", || laptop.text("#counts").filter(|counts| counts == "1 of 2 inside"));
 }
