@@ -232,7 +232,8 @@ async fn audit_log_calls_a_paired_device_a_scanner() {
     let door = Door::pair(&shop.world, &shop.showtime, "North").await;
     assert_eq!([door.scan(&code, "in", "1").await, door.scan(&code, "undo", "2").await], ["valid", "valid"]);
     shop.staff("DELETE", &format!("{}/scanners/{}", door.path, door.id), Null).await.expect(StatusCode::NO_CONTENT);
-    let log = signed_in(&shop.world, ORGANISATION).await.open("/organiser/log").await;
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let log = staff.open("/organiser/log").await;
     for entry in ["Paired the scanner “North”", "Scanner “North”", "Removed the scanner “North”"] {
         assert!(log.contains(entry), "{entry}: {}", log.html);
     }
