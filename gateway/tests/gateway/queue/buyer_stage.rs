@@ -55,7 +55,8 @@ impl<'a> TwoDevices<'a> {
         for browser in [&mut self.laptop, &mut self.phone] {
             let page = browser.page.clone();
             for path in [&self.event, &self.link] {
-                assert_eq!(stage(browser.open(path).await), Some(wanted), "{path}: {}", browser.page.html);
+                let page = browser.open(path).await;
+                assert_eq!(stage(page), Some(wanted), "{path}: {}", page.html);
             }
             browser.page = page;
         }
