@@ -76,6 +76,7 @@ SCENARIOS = [
     Scenario(finance.bank_transfers, MONEY),
     Scenario(finance.tax, MONEY),
     Scenario(finance.write_off, MONEY),
+    Scenario(finance.unmatched_credits, MONEY),
     Scenario(messages.templates, POST, with_every_caller=True),
     Scenario(messages.webhooks, POST),
     Scenario(messages.messages, SALES),

@@ -60,6 +60,13 @@ def bank_transfers(organisation: Organisation, caller: Client) -> None:
     _pay_back(organisation, caller, order)
 
 
+def unmatched_credits(organisation: Organisation, caller: Client) -> None:
+    statement = f"Date,Amount,Currency,Reference,Name\n{datetime.now(UTC).date()},75.00,EUR,Rent,Ann\n"
+    imported = organisation.setup.call("POST /statements", body=Upload("text/csv", statement.encode()))
+    selected = [{"lineId": imported["items"][0]["lineId"]}]
+    caller.call("POST /unmatched-credits/actions", body={"action": "dismiss", "credits": selected})
+
+
 def write_off(organisation: Organisation, caller: Client) -> None:
     order, payment = _pay_by_transfer(organisation, organisation.setup)
     _pay_back(organisation, organisation.setup, order)

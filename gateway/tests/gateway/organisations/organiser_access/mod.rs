@@ -201,6 +201,9 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
             json!({"amount": support::eur(100), "method": "cash"})
         }
         ("POST", "/ledger/unmatched-payments/resolve") => json!({"id": "5f3a9c01d2e4b687"}),
+        ("POST", "/unmatched-credits/actions") => {
+            json!({"action": "delete", "credits": [{"lineId": format!("line_{:032}", 0)}]})
+        }
         ("POST", "/showtimes/{showtime}/group") => json!({"own": false}),
         ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),
         ("PATCH", "/showtimes/{showtime}/transfer") => json!({"days": 7}),
