@@ -25,6 +25,7 @@ pub struct CompactSeatMap {
     pub areas: Vec<MapArea>,
     /// The corners of the stage, if the plan draws one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub stage: Option<Vec<MapPoint>>,
     /// The total number of seats.
     pub seats: usize,

@@ -22,6 +22,7 @@ pub struct SeatMapBody {
     pub areas: Vec<MapArea>,
     /// The corners of the stage, if the plan draws one. Otherwise the stage is in front of the topmost seats.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub stage: Option<Vec<MapPoint>>,
 }
 
@@ -47,6 +48,7 @@ pub struct MapArea {
     pub category: Option<String>,
     /// The corners of the area, if the plan draws it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub outline: Option<Vec<MapPoint>>,
 }
 
