@@ -228,6 +228,7 @@ pub(super) fn order_page<'a>(
         let mut remaining_turn = None;
         if is_buyer && order.state == State::Completed && !is_cancelled {
             visit.remember_sale(order.showtime);
+            visit.paid_showtime = Some(order.showtime);
             remaining_turn = Box::pin(tour::remaining_turn(&mut visit, showtime)).await;
         }
         let base = match &opened {

@@ -62,6 +62,8 @@ pub(crate) struct Visit {
     pub(crate) frame: Box<Frame>,
     /// The showtime whose queue status this page already shows. The banner omits it.
     pub(crate) current_showtime: Option<ShowtimeId>,
+    /// The showtime of the paid order that this page shows. The banner does not warn that its queue is unreachable.
+    pub(crate) paid_showtime: Option<ShowtimeId>,
     /// The buyer details from an unfinished checkout.
     pub(crate) saved_buyer: Option<SavedBuyer>,
     /// When the request arrived.
@@ -197,6 +199,7 @@ impl FromRequestParts<Arc<AppState>> for Visit {
             path: language::without_settings(parts.uri.path(), query),
             frame: Box::default(),
             current_showtime: None,
+            paid_showtime: None,
             saved_buyer: SavedBuyer::read(&parts.headers, &site),
             started_at: began,
             order_link: None,
@@ -441,8 +444,13 @@ impl Visit {
             self.track_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
         }
         // An order's own page needs no reminder of it.
-        let is_this_page =
-            |turn: &Turn| matches!(turn, Turn::Unpaid { order, .. } if self.path.starts_with(&order.href));
+        let is_this_page = |turn: &Turn| match turn {
+            Turn::Unpaid { order, .. } => self.path.starts_with(&order.href),
+            Turn::Unknown { showtime } => self
+                .paid_showtime
+                .is_some_and(|paid| showtime.parse::<ShowtimeId>().is_ok_and(|id| paid.is_same_sale(id))),
+            _ => false,
+        };
         let mut turns: Vec<_> = turns.into_iter().flatten().filter(|turn| !is_this_page(turn)).collect();
         turns.sort_by_key(|turn| !matches!(turn, Turn::Called { .. }));
         self.frame.turns = Some(turns);
