@@ -38,6 +38,7 @@ pub struct LedgerLineBody {
     pub at: Time,
     /// When the line was entered or imported. Only the ledger has it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub recorded_at: Option<Time>,
     /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund`, `reversal` (a
     /// counter-entry for a transfer or a manual refund), `offset` (balances a refund that moves no money, because a

@@ -89,6 +89,7 @@ pub struct TaxReceiptBody {
     /// When the tax counts. For a bank transfer that is the bank's day, so it can be before `issuedAt`. Only the list of a
     /// period has it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub booked_at: Option<Time>,
     pub order_id: OrderId,
     pub showtime_id: ShowtimeId,

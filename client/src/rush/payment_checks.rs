@@ -160,7 +160,7 @@ mod tests {
             "showtimeId": "showtime_1", "categories": [], "orders": {}, "holds": 0, "captured": euros(report[0]),
             "refundDue": euros(0), "refunded": euros(report[1]),
             "totals": {"gross": euros(0), "refunded": euros(0), "refundDue": euros(0), "unallocated": euros(0),
-                "writtenOff": euros(0), "net": euros(0)},
+                "writtenOff": euros(0), "net": euros(0), "chargebacks": euros(0)},
             "queue": {"joined": 0, "called": 0, "claimed": 0, "done": 0, "left": 0, "missed": 0, "expired": 0},
         }))
         .unwrap();

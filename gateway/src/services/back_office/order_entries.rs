@@ -63,7 +63,7 @@ pub(super) struct Entry {
     pub(super) totals: Totals,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Days {
     pub(super) booked: Date,
     pub(super) recorded: Date,
@@ -81,13 +81,13 @@ struct Step<'a> {
 struct Share<'a> {
     tickets: Option<&'a TicketGroup>,
     amount: i64,
+    /// The index of the entry that made it due.
+    entry: usize,
 }
 
 #[derive(Default)]
 struct OrderEntries<'a> {
     entries: Vec<Entry>,
-    /// The index of each refund entry, because a refund that is granted and paid on one day is one entry.
-    refunds: BTreeMap<(Days, Option<&'a TicketGroup>), usize>,
     sold: BTreeSet<&'a TicketGroup>,
     /// The refunds that are due, oldest first.
     due: Vec<Share<'a>>,
@@ -190,15 +190,19 @@ impl<'a> OrderEntries<'a> {
         if let Some(payout) = money
             && payout.line.kind == TransactionKind::Refund
         {
-            for Share { tickets, amount } in self.pay_refund(payout.line.id, -rest.refund_due) {
+            for Share { tickets, amount, entry } in self.pay_refund(payout.line.id, -rest.refund_due) {
                 let totals = Totals { refunded: amount, refund_due: -amount, ..Totals::default() };
-                self.push(days, EntryKind::Refund, tickets, 0, totals);
+                // A refund that is granted and paid on one day is one entry.
+                match self.entries.get_mut(entry) {
+                    Some(granted) if granted.days == days => granted.totals += totals,
+                    _ => self.push(days, EntryKind::Refund, tickets, 0, totals),
+                }
                 rest.refunded -= amount;
                 rest.refund_due += amount;
             }
         }
         self.push(days, kind, None, 0, Totals { refund_due: 0, ..rest });
-        self.make_due(days, Share { tickets: None, amount: rest.refund_due }, 0);
+        self.make_due(days, None, 0, rest.refund_due);
         self.push(days, EntryKind::Shortfall, None, 0, Totals { gross: shortfall, shortfall, ..Totals::default() });
     }
 
@@ -207,23 +211,22 @@ impl<'a> OrderEntries<'a> {
         let mut left = -change.kept;
         for TicketCount { group, count } in &change.tickets {
             let amount = group.price.saturating_mul(-count).min(left);
-            self.make_due(days, Share { tickets: Some(group), amount }, *count);
+            self.make_due(days, Some(group), *count, amount);
             left -= amount;
         }
         // A goodwill refund has a price category only if the order has just one.
         if self.sold.len() == 1 {
-            self.make_due(days, Share { tickets: self.sold.first().copied(), amount: left }, 0);
+            self.make_due(days, self.sold.first().copied(), 0, left);
             left = 0;
         }
         -change.kept - left
     }
 
-    fn make_due(&mut self, days: Days, share: Share<'a>, seats: i64) {
-        let totals = Totals { refund_due: share.amount, ..Totals::default() };
-        self.push(days, EntryKind::RefundDue, share.tickets, seats, totals);
-        if share.amount > 0 {
-            self.due.push(share);
+    fn make_due(&mut self, days: Days, tickets: Option<&'a TicketGroup>, seats: i64, amount: i64) {
+        if amount > 0 {
+            self.due.push(Share { tickets, amount, entry: self.entries.len() });
         }
+        self.push(days, EntryKind::RefundDue, tickets, seats, Totals { refund_due: amount, ..Totals::default() });
     }
 
     /// The shares that a payout of `amount` settles. A negative amount has bounced, and makes its shares due again.
@@ -250,19 +253,10 @@ impl<'a> OrderEntries<'a> {
         shares
     }
 
-    fn push(&mut self, days: Days, kind: EntryKind, tickets: Option<&'a TicketGroup>, seats: i64, totals: Totals) {
-        if seats == 0 && totals == Totals::default() {
-            return;
+    fn push(&mut self, days: Days, kind: EntryKind, tickets: Option<&TicketGroup>, seats: i64, totals: Totals) {
+        if seats != 0 || totals != Totals::default() {
+            self.entries.push(Entry { days, kind, tickets: tickets.cloned(), seats, totals });
         }
-        if kind.is_refund() {
-            let index = *self.refunds.entry((days, tickets)).or_insert(self.entries.len());
-            if let Some(earlier) = self.entries.get_mut(index) {
-                earlier.seats += seats;
-                earlier.totals += totals;
-                return;
-            }
-        }
-        self.entries.push(Entry { days, kind, tickets: tickets.cloned(), seats, totals });
     }
 
     fn finish(mut self) -> Vec<Entry> {

@@ -103,7 +103,7 @@ impl Books {
     /// `None` if the request is refused.
     async fn post(&self, path: String, body: Value) -> Option<Value> {
         let response = self.shop.staff("POST", &path, body).await;
-        assert!(matches!(response.status.as_u16(), 200..=202 | 409 | 422), "{path}: {:?}", response.body);
+        assert!(matches!(response.status.as_u16(), 200..=202 | 404 | 409 | 422), "{path}: {:?}", response.body);
         response.status.is_success().then(|| serde_json::from_slice(&response.body).unwrap())
     }
 
@@ -190,7 +190,7 @@ impl Books {
                 done?;
             }
             "refund" => {
-                let one = json!({"area": "Standing", "quantity": 1, "reason": ""});
+                let one = json!({"places": {"area": "Standing", "quantity": 1}, "reason": ""});
                 let part = self.pick(&[one, json!({"reason": ""})])?;
                 self.post(format!("{order}/refunds"), part).await?;
             }

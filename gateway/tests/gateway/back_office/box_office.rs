@@ -322,9 +322,9 @@ async fn exports_match_page_and_are_localised() {
         String::from_utf8(answer.body.to_vec()).unwrap().trim_start_matches('\u{feff}').replace('\r', "")
     };
     expect![[r#"
-        "Day","Allocation","Price band","Seats","Gross sales","Refunded","Currency","Net sales","Order","Type","Refund due","Unallocated","Order number","Ticket type","Promo code","Written off"
-        "2026-11-20","General sale","Stalls",2,100.00,0.00,"EUR",100.00,"order_0008000000001","Sale",0.00,0.00,"1-0001","","",0.00
-        "2026-11-20","General sale","Stalls",-1,0.00,0.00,"EUR",-50.00,"order_0008000000001","Refund pending",50.00,0.00,"1-0001","","",0.00
+        "Day","Allocation","Price band","Seats","Gross sales","Refunded","Currency","Net sales","Order","Type","Refund due","Unallocated","Order number","Ticket type","Promo code","Written off","Chargebacks","Recorded on"
+        "2026-11-20","General sale","Stalls",2,100.00,0.00,"EUR",100.00,"order_0008000000001","Sale",0.00,0.00,"1-0001","","",0.00,0.00,"2026-11-20"
+        "2026-11-20","General sale","Stalls",-1,0.00,0.00,"EUR",-50.00,"order_0008000000001","Refund pending",50.00,0.00,"1-0001","","",0.00,0.00,"2026-11-20"
     "#]]
     .assert_eq(&read("en").await);
     let german = read("de-AT,en;q=0.5").await;

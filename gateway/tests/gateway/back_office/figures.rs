@@ -46,7 +46,7 @@ async fn refunded_refund_due_and_unallocated_are_separate_everywhere() {
     let path = format!("/showtimes/{}", shop.showtime);
     let totals = json!({
         "gross": eur(13_200), "refunded": eur(5_000), "refundDue": eur(1_200), "unallocated": eur(2_000),
-        "writtenOff": eur(0), "net": eur(5_000)
+        "writtenOff": eur(0), "net": eur(5_000), "chargebacks": eur(0)
     });
     assert_eq!(shop.read(&format!("{path}/report")).await["totals"], totals);
     let figures = shop.read(&format!("{path}/figures")).await;
