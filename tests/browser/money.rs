@@ -80,4 +80,21 @@ fn redirect_and_transfer_payments_appear_in_the_ledger() {
     assert!(ledger.contains("Test payment") && ledger.contains("€999"), "{ledger}");
     axe::check(&office, "money");
     office.screenshot("money-desktop");
+
+    let unknown = format!("{today};Cy Doe;Tickets for Saturday;75,00\n{today};Dee Roe;Rent;20,00");
+    std::fs::write(&file, format!("Date;Name;Reference;Amount\n{unknown}\n")).expect("the file can be written");
+    office.attach("#statement", file.path());
+    office.click("form[action$='/statement'] button");
+    office.click("button[value='book']");
+    office.wait_for("form[action$='/lines'] tbody");
+    office.click(".back a");
+    assert!(office.wait_for("#credits").contains("Cy Doe"));
+    axe::check(&office, "unmatched credits");
+    office.screenshot("credits-desktop");
+    office.click("#credits input[value$=' 2000 EUR']");
+    office.click("#credits button[value='dismiss']");
+    office.wait_for(".notice.done");
+    let rest = office.wait_for(".credit-list");
+    assert!(rest.contains("Cy Doe") && !rest.contains("Dee Roe"), "{rest}");
+    axe::check(&office, "list of credits");
 }

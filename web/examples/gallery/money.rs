@@ -286,7 +286,13 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     let report = Some(LineReportView { skipped: vec![skipped_line("noAmount", None)], ..line_report(true, kinds) });
     let loaded = StatementPage { counts, rows: rows.collect(), more: 40, report, ..StatementPage::default() };
     let buyer = Some(MatchedBuyer { name: "Ann Byrne".to_owned(), total: euros(190), status: OrderStatusView::ToPay });
-    let rows = vec![StatementRow { result: "check", buyer, ..loaded.rows[2].clone() }];
+    let rows = vec![StatementRow {
+        result: "check",
+        buyer,
+        reason: Some("date"),
+        has_manual_transfer: true,
+        ..loaded.rows[2].clone()
+    }];
     let asked =
         StatementPage { counts: vec![ResultCount { result: "check", count: 1 }], rows, ..StatementPage::default() };
     for (name, view) in
@@ -390,7 +396,7 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         let page = add_variant(samples, "statement-empty", about).view::<StatementPage>();
         page.preview.insert(preview.clone()).question = Some(question);
     }
-    let reasons = ["currency", "date", "split", "batch", "duplicate", "reversed", "undone", "manual"];
+    let reasons = ["currency", "date", "split", "batch", "duplicate", "reversed", "undone"];
     for (name, preview) in [("preview", Some(preview)), ("booked", None)] {
         let sample = add_variant(samples, "statement-empty", name);
         let rows = reasons.map(|reason| StatementRow { reason: Some(reason), ..row("doubtful", "") }).into();
@@ -404,6 +410,7 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         page.booked = vec!["transfer".to_owned()];
         page.new_lines = vec!["line".to_owned()];
         page.keeps_credits = true;
+        page.rests = vec![euros(25)];
         page.has_balance_mismatch = true;
         page.more_debits = 2;
         let file = |name: &str| SkippedFileRow { name: name.to_owned(), is_csv: name.ends_with(".csv") };

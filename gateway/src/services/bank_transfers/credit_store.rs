@@ -31,8 +31,7 @@ impl Credit {
     }
 
     pub(crate) fn day(&self) -> Date {
-        let day = self.stored.day;
-        Date::new((day / 10_000) as i16, (day / 100 % 100) as i8, (day % 100) as i8).unwrap_or_default()
+        bank_day(&self.stored)
     }
 
     /// The part that awaits a decision.
@@ -68,6 +67,11 @@ impl Credit {
     fn is_untouched(&self) -> bool {
         self.unbooked() == self.stored.amount && !self.stored.is_erased
     }
+}
+
+pub(super) fn bank_day(credit: &UnmatchedCredit) -> Date {
+    let day = credit.day;
+    Date::new((day / 10_000) as i16, (day / 100 % 100) as i8, (day % 100) as i8).unwrap_or_default()
 }
 
 /// What became of a closed credit.

@@ -69,6 +69,11 @@ pub(super) fn rest_id(line: &str, amount: Money, booked: i64) -> String {
     format!("{}_after_{booked}", split_id(line, amount))
 }
 
+/// Whether this is a [`rest_id`].
+pub(super) fn is_rest_id(id: &str) -> bool {
+    Claim::parse(id).is_some_and(|claim| claim.booked_before.is_some())
+}
+
 /// The parts of a line id, a [`split_id`] or a [`rest_id`].
 #[derive(Default)]
 struct Claim<'a> {

@@ -1,6 +1,7 @@
 //! Payments without a provider: bank transfers and manual refunds.
 
-use super::line_bookings::line_key;
+use super::credit_store::bank_day;
+use super::line_bookings::{is_rest_id, line_key};
 use super::service::BankTransferService;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -192,8 +193,16 @@ impl BankTransferService {
             let stored = self.load_credits(organisation, line_key(line).as_slice()).await?;
             let credit = stored.into_values().next();
             let share = self.claim_statement_line(organisation, (line, credit.as_ref()), id, amount).await?;
-            let request = key.request_id(&*self.ctx.ids, caller.user);
-            let record = record((share.reference, share.payment));
+            let mut request = key.request_id(&*self.ctx.ids, caller.user);
+            let mut record = record((share.reference, share.payment));
+            if day.is_none() && is_rest_id(line) {
+                // A retry may find the credit gone, and so send another day. Its reference makes it idempotent.
+                request = RequestId(self.ctx.ids.draw());
+                if let Some(credit) = &credit {
+                    let zone = time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref());
+                    record.at = time_zones::instant(bank_day(credit).at(12, 0, 0, 0), &zone).unwrap_or(at);
+                }
+            }
             let applied = self.book_transfer(lock, request, record, share.is_separate).await?;
             self.reconcile_credits(lock, Vec::from_iter(credit), &BTreeSet::new()).await?;
             Ok::<_, ServiceError>(applied)

@@ -41,7 +41,7 @@ async fn done(shop: &Shop, action: &str, credit: &Value) {
 }
 
 async fn assign(shop: &Shop, order: &Order, credit: &Value, cents: i64) -> TestResponse {
-    let body = json!({"amount": eur(cents), "lineId": credit["unbookedId"], "day": credit["day"]});
+    let body = json!({"amount": eur(cents), "lineId": credit["unbookedId"]});
     shop.book(order, "transfers", body).await
 }
 
@@ -318,6 +318,44 @@ async fn second_instalment_hides_no_third_one_and_pays_no_other_order() {
         shop.book(&bob, "transfers", again).await.expect_problem(422, "out_of_bounds");
     }
     assert_eq!(shop.get_order(&ann).await["captured"], eur(3_000));
+}
+
+/// When the order's first payment was made.
+async fn paid_at(shop: &Shop, order: &Order) -> String {
+    text(&shop.read(&format!("/orders/{}/transactions", order.id)).await["items"][0]["movedAt"])
+}
+
+#[tokio::test(start_paused = true)]
+async fn credit_is_matched_on_the_banks_day() {
+    let (shop, [(ann, _), (bob, _)]) = shop().await;
+    import(&shop, "", &unknown(100)).await;
+    let credit = first(&shop).await;
+    for _ in 0..2 {
+        assert_eq!(assign(&shop, &ann, &credit, 5_000).await.expect(StatusCode::OK)["captured"], eur(5_000));
+    }
+    assert!(paid_at(&shop, &ann).await.starts_with("2026-11-19"));
+
+    // It is already tomorrow there, but not in UTC.
+    shop.set_venue_time_zone("Pacific/Kiritimati").await;
+    import(&shop, "", &format!("{HEAD}20.11.2026;Bob;Tickets;50\n")).await;
+    tokio::time::sleep(Duration::from_secs(3_600)).await;
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    staff.open(LIST).await;
+    staff.submit(MATCH, &[("order-1", &bob.id)]).await;
+    staff.submit(MATCH, &[("order-0", &bob.id)]).await;
+    assert!(paid_at(&shop, &bob).await.starts_with("2026-11-19T22:00"), "noon on 20 November there");
+}
+
+#[tokio::test(start_paused = true)]
+async fn confirmation_corrects_a_doubtful_date_and_names_the_rest() {
+    let (shop, [(order, reference), _]) = shop().await;
+    import(&shop, "", &format!("{HEAD}2025-11-19;Ann;{reference};75\n")).await;
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    assert_text(staff.open(LIST).await, "19 November 2025");
+    assert_text(staff.submit(MATCH, &[("order-0", &order.id)]).await, "name=\"day-0\" value=\"2025-11-19\"");
+    let typed = [("order-0", &*order.id), ("share-0", "50"), ("day-0", "2026-11-19")];
+    assert_text(staff.submit(MATCH, &typed).await, "€25 is still unmatched");
+    assert!(paid_at(&shop, &order).await.starts_with("2026-11-19"));
 }
 
 #[tokio::test(start_paused = true)]

@@ -4,6 +4,7 @@ use super::credit_rows::{Line, order_number_in};
 use super::ledger::render_finance_page;
 use crate::common::error::no_such_order;
 use crate::common::time_zones;
+use crate::http::extract::day;
 use crate::http::problem::Problem;
 use crate::pages::organiser::order_transactions::{order_id_and_number, order_status_view};
 use crate::pages::organiser::planner::prices::{format_amount, parse_amount};
@@ -34,6 +35,8 @@ pub(super) const ROWS_MAX: usize = 300;
 pub(super) struct Results {
     pub(super) page: StatementPage,
     counts: BTreeMap<&'static str, u64>,
+    /// What the new transfers leave of each line, by its id.
+    rests: BTreeMap<String, Money>,
 }
 
 /// Identifies a transfer in the form that reverses it.
@@ -60,7 +63,8 @@ impl Results {
         let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
         let counts = self.counts.into_iter().map(|(result, count)| ResultCount { result, count }).collect();
         let keeps_credits = with_retry(|| visit.app.bank_transfers.stores_credits()).await?;
-        let view = StatementPage { counts, keeps_credits, ..self.page };
+        let rests = self.rests.into_values().filter(|rest| rest.amount > 0).map(money).collect();
+        let view = StatementPage { counts, rests, keeps_credits, ..self.page };
         render_finance_page(caller, visit, status, view).await
     }
 }
@@ -73,9 +77,12 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
     let mut results = Results::default();
     caller.organiser()?;
     for (at, carried) in form.fields_with_prefix("line-").take(ROWS_MAX) {
-        let line: Line = serde_json::from_str(carried)
+        let mut line: Line = serde_json::from_str(carried)
             .map_err(|_| Problem::malformed("a `line-*` field is not a valid bank statement line"))?;
         let [typed, shown, share] = ["order", "sure", "share"].map(|name| form.text(&format!("{name}-{at}")));
+        if form.has(&format!("day-{at}")) {
+            line.day = day("day", form.text(&format!("day-{at}")))?.to_string();
+        }
         // The list of credits keeps the lines for which no order was entered.
         if typed.is_empty() && form.has("listed") {
             continue;
@@ -129,8 +136,9 @@ async fn look_up(
             status: order_status_view(&here.order, here.order.total),
         });
         let amount = Money { amount: share, ..line.amount };
-        let reason = with_retry(|| app.bank_transfers.has_manual_transfer(order, amount)).await?.then_some("manual");
-        rows.push((StatementRow { buyer, reason, ..line.row("check", Some(order)) }, share));
+        let has_manual_transfer = with_retry(|| app.bank_transfers.has_manual_transfer(order, amount)).await?;
+        let reason = line.review.map(|it| it.as_str());
+        rows.push((StatementRow { buyer, reason, has_manual_transfer, ..line.row("check", Some(order)) }, share));
     }
     for (row, share) in rows {
         let share = format_amount(share, minor_digits(&line.amount.currency.to_string()));
@@ -154,9 +162,12 @@ async fn book(
     let amount = Money { amount, ..line.amount };
     let (before, _) = with_retry(|| app.ctx.get_organisation_order(caller, order)).await?;
     // A date in the future is booked as today.
-    let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(None));
-    let day = line.day.parse().ok().filter(|day| *day < today);
-    let transfer = ManualTransaction { amount, day, note: payer_memo(&line.payer, line.iban.as_deref()) };
+    let organisation = caller.organiser()?.organisation()?;
+    let zone = with_retry(|| app.ctx.organisation_time_zone(organisation)).await?;
+    let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(zone.as_deref()));
+    let booking_day = line.day.parse().unwrap_or(today).min(today);
+    let transfer =
+        ManualTransaction { amount, day: Some(booking_day), note: payer_memo(&line.payer, line.iban.as_deref()) };
     let key = form.key.step(&format!("{} {order}", line.id));
     let written =
         with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (transfer.clone(), Some(&line.id)), &key));
@@ -167,6 +178,7 @@ async fn book(
         let is_new = |id: &PaymentId| before.order.payments.iter().all(|it| it.payment != *id);
         let new =
             after.payments.iter().filter(|it| it.amount == amount && !it.refund).map(|it| it.payment).rfind(is_new);
+        results.rests.entry(line.id.clone()).or_insert(line.amount).amount -= amount.amount;
         results.page.booked.extend(new.map(|payment| entry_id(order, payment)));
     }
     results.add(StatementRow { amount: money(amount), ..line.row(status.as_str(), Some(order)) });
