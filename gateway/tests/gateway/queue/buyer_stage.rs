@@ -54,11 +54,13 @@ impl<'a> TwoDevices<'a> {
     async fn expect_stage(&mut self, wanted: &str) {
         for browser in [&mut self.laptop, &mut self.phone] {
             let page = browser.page.clone();
+            let current_path = browser.path.clone();
             for path in [&self.event, &self.link] {
                 let page = browser.open(path).await;
                 assert_eq!(stage(page), Some(wanted), "{path}: {}", page.html);
             }
             browser.page = page;
+            browser.path = current_path;
         }
     }
 }
@@ -132,6 +134,8 @@ async fn stale_call_leads_to_the_order_that_another_device_has_not_paid() {
 async fn device_keeps_its_own_order_beside_a_shared_place() {
     let world = World::new().with_public_url(ORIGIN);
     let mut it = TwoDevices::called(&world).await;
+    // The queue calls ten buyers a second.
+    advance_in_steps(&world, 1).await;
     it.phone = joined(&world, &it.path).await;
     buy(&mut it.phone, &it.path).await;
     let own = it.phone.path.clone();
