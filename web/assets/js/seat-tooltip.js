@@ -92,7 +92,9 @@ export class SeatTooltip {
   showArea() {
     if (!this.area) return;
     const { area, x, y, stays } = this.area;
-    const button = this.fill(area.name, this.map.shapes.details(area).join(" · "));
+    // A line may break between the details, but not within one.
+    const details = this.map.shapes.details(area).map((detail) => detail.replaceAll(" ", "\u00a0"));
+    const button = this.fill(area.name, details.join(", "));
     button.hidden = !stays || !area.free;
     button.textContent = text(this.map.shapes.mine.has(area.name) ? "take-another" : "take");
     button.onclick = () => this.addPlace(area.name, button);

@@ -239,6 +239,7 @@ document.addEventListener("submit", async (event) => {
   const { target, submitter } = event;
   if (!(target instanceof HTMLFormElement) || !target.matches("#seats, [data-area], [data-release]")) return;
   event.preventDefault();
+  tip?.hide();
   const button = submitter instanceof HTMLButtonElement ? submitter : null;
   if (target.matches("[data-release]")) {
     showError("");
