@@ -76,3 +76,84 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
         .map((field) => document.querySelector(`#best ${field}`)?.value)";
     assert_eq!(window.run(wishes), json!(["6", "true"]));
 }
+
+/// WebDriver's code for the Enter key.
+const ENTER: char = '\u{e007}';
+
+#[test]
+fn open_seat_page_follows_the_price_list_without_a_page_request() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let showtime = cluster.sell(&token, &["--method", "passthrough"]);
+    let head = format!(
+        "POST /api/v1/showtimes/{showtime}/ticket-types HTTP/1.1\r\nAuthorization: Bearer {token}\r\n\
+         Content-Type: application/json"
+    );
+    let early = json!({"name": "Early bird", "prices": {"Premium": {"amount": 1_100, "currency": "EUR"}}, "quota": 1});
+    let answer = http_request(cluster.http_address(), &head, &json!({"version": 0, "items": [early]}).to_string());
+    assert!(answer.starts_with("HTTP/1.1 20"), "{answer}");
+    let window = driver.window(LAPTOP.0, LAPTOP.1);
+    let cheap =
+        "return [...document.querySelectorAll('.chip, .list')].filter((it) => it.textContent.includes('€11')).length";
+    eventually("the page has the tier", || {
+        window.open(&sale_url(&cluster, &showtime));
+        (window.run(cheap) == json!(2)).then_some(())
+    });
+    window.wait_for(".map canvas[width]");
+    window.run("window.isFirstLoad = true; performance.clearResourceTimings()");
+
+    // Another buyer orders the tier's only ticket.
+    let other = driver.window(LAPTOP.0, LAPTOP.1);
+    other.open(&format!("{}?offer=wishes&quantity=1&category=Premium", sale_url(&cluster, &showtime)));
+    other.click("#offer button[value=accept]");
+    other.wait_for("#chosen li");
+    other.click(".basket button[value=keep]");
+    other.fill_in("#name", "Bob");
+    other.fill_in("#email", "bob@example.org");
+    other.click("[data-order]");
+
+    assert!(window.wait_for("#told").starts_with("Prices have changed."));
+    assert_eq!(window.run(cheap), json!(0));
+    assert_eq!(window.wait_for("[data-ladder]").trim(), "Early bird sold out.");
+    let pages = "return window.isFirstLoad && performance.getEntriesByType('resource')
+        .map((it) => new URL(it.name).pathname).filter((path) => path.startsWith('/showtimes/'))";
+    assert_eq!(window.run(pages), json!([]));
+    axe::check(&window, "new prices");
+}
+
+#[test]
+fn enter_chooses_a_seat_and_a_small_phone_shows_the_whole_basket_bar() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    let window = driver.window(320, 640);
+    window.open(&format!("{}?lang=de", sale_url(&cluster, &showtime)));
+    window.wait_for(".map canvas[width]");
+    let seat = window.run(
+        "const box = [...document.querySelectorAll('.seat')].find((it) => it.textContent.includes('Sicht')).firstChild;
+         box.closest('details').open = true; box.focus(); return box.value",
+    );
+    window.send_keys([ENTER]);
+    window.wait_for(HOLD_TIMER);
+    assert_eq!(
+        window.run("return [...document.querySelectorAll('#chosen li')].map((it) => it.dataset.seat)"),
+        json!([seat])
+    );
+    assert_eq!(window.text("#offer"), None);
+    assert_eq!(window.wait_for(".basket .restricted"), "Enthält einen Platz mit eingeschränkter Sicht");
+
+    // A large total must not push the button out.
+    window.run("document.querySelector('.handle [data-total]').textContent = '1.234,00 €'");
+    let is_inside =
+        "return document.querySelector('.basket .clock [data-more]').getBoundingClientRect().right <= innerWidth - 8";
+    assert_eq!(window.run(is_inside), json!(true));
+    axe::check(&window, "a basket on a small phone");
+
+    window.open(&format!("http://{}/?lang=de", cluster.http_address()));
+    let is_one_line = "const [name, ...links] = [...document.querySelectorAll('.masthead > a')].map((it) => it.getBoundingClientRect());
+        return links.every((link) => link.top < name.bottom && link.right <= innerWidth)";
+    assert_eq!(window.run(is_one_line), json!(true));
+}

@@ -210,6 +210,27 @@ async fn snapshot_plus_deltas_matches_polling() {
 }
 
 #[tokio::test]
+async fn seat_stream_announces_new_prices() {
+    let served = served(support::config()).await;
+    let world = &served.world;
+    let path = format!("/showtimes/{}", served.showtime);
+    let status = format!("{path}/queue");
+    let before = world.get(&status).send().await.expect(StatusCode::OK);
+    let mut watcher = served.watch("").await;
+    watcher.apply_next().await;
+    served.hold(&world.guest().await, "1", json!(["Stalls-A-2"])).await;
+    assert_eq!(watcher.apply_next().await["termsVersion"], before["termsVersion"]);
+
+    let early = json!({"name": "Early bird", "prices": {"Stalls": support::eur(1_100)}, "quota": 5});
+    let types = json!({"version": 0, "items": [early]});
+    world.ok(&world.organizer().await, &format!("POST {path}/ticket-types"), types).await;
+    // Sooner than the next heartbeat, although no seat has changed.
+    let message = timeout(Duration::from_secs(15), watcher.apply_next()).await.expect("the change is announced");
+    assert_ne!(message["termsVersion"], before["termsVersion"]);
+    assert_eq!(message["termsVersion"], world.get(&status).send().await.expect(StatusCode::OK)["termsVersion"]);
+}
+
+#[tokio::test]
 async fn reconnecting_client_gets_missed_changes_or_snapshot() {
     let served = served(support::config()).await;
     let ann = served.world.guest().await;

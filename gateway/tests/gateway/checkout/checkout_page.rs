@@ -190,3 +190,12 @@ async fn order_summary_is_directly_above_button() {
         assert!(at.is_sorted() && at[0].is_some(), "{at:?}: {above}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn saved_payment_method_that_is_not_offered_gives_way_to_the_first() {
+    let sale = Sale::new().await;
+    let (mut ann, order) = sale.at_checkout().await;
+    let body = ann.fill(&order, &[("card", "transfer"), ("go", "look")]);
+    let page = ann.send("POST", &sale.aside, body).await.expect(200, "checkout");
+    assert!(page.contains("value=\"tok_ok\" checked"), "{}", page.html);
+}

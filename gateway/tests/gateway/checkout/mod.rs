@@ -4,5 +4,6 @@ mod browser_holds;
 pub(crate) mod buyers;
 mod checkout_page;
 mod holds;
+mod restricted_views;
 mod seat_selection;
 mod shop_orders;

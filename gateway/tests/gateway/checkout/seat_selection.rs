@@ -360,3 +360,44 @@ async fn sale_from_seat_list(world: World, list: &str) -> Sale {
     let showtime = world.priced_showtime(venue, sale, json!({"Stalls": eur(5_000), "Circle": eur(2_500)})).await;
     Sale { world, showtime }
 }
+
+/// The action of the button that Enter presses: the first of the form.
+fn default_action(page: &Page) -> String {
+    let form = page.html.split("<form id=\"seats\"").nth(1).unwrap();
+    values(form, "name=\"do\" value=\"").split(' ').next().unwrap().to_owned()
+}
+
+#[tokio::test(start_paused = true)]
+async fn enter_holds_the_ticked_seats() {
+    let sale = Sale::new(&["Stalls A: oooooo", "Stalls B: oooooo"]).await;
+    let mut ann = sale.buyer().await;
+    let enter = default_action(&ann.page);
+    let ticked = [("quantity", "2"), ("seats", "Stalls-B-1"), ("seats", "Stalls-B-2")];
+    assert_eq!(held(press(&mut ann, &enter, &ticked).await), "Stalls-B-1 Stalls-B-2");
+    let page = press(&mut ann, &enter, &[("quantity", "2"), ("add", "Stalls-B-3")]).await;
+    assert_eq!(held(page), "Stalls-B-1 Stalls-B-2 Stalls-B-3");
+}
+
+#[tokio::test(start_paused = true)]
+async fn enter_without_a_ticked_seat_only_makes_an_offer() {
+    let sale = Sale::new(&["Stalls A: oooooo"]).await;
+    let mut ann = sale.buyer().await;
+    let enter = default_action(&ann.page);
+    let page = press(&mut ann, &enter, &[("quantity", "2")]).await;
+    assert_eq!(held(page), "");
+    assert_eq!(offered(page), "Stalls-A-3 Stalls-A-4");
+}
+
+#[tokio::test(start_paused = true)]
+async fn basket_says_when_prices_have_changed_since_the_list_was_shown() {
+    let sale = Sale::new(&["Stalls A: oooooo"]).await;
+    let mut ann = sale.buyer().await;
+    let early = json!({"name": "Early bird", "prices": {"Stalls": eur(1_100)}, "quota": 5});
+    let types = format!("POST {}/ticket-types", sale.path());
+    sale.world.ok(&sale.world.organizer().await, &types, json!({"version": 0, "items": [early]})).await;
+    sale.world.advance(std::time::Duration::from_secs(2)).await;
+    assert_text(press(&mut ann, "keep", &[("seats", "Stalls-A-1")]).await, "Prices have changed");
+
+    let bob = sale.buyer_of("Stalls-A-6").await;
+    assert!(!page_text(&bob.page).contains("Prices have changed"));
+}

@@ -142,7 +142,12 @@ async fn the_sandbox_has_a_page() {
     assert_eq!(ann.submit(&sandbox, &[("action", "steal")]).await.status, 400);
     ann.open(&sandbox).await;
     assert_text(ann.submit(&sandbox, &[("action", "bank"), ("notices", "never")]).await, "Verify your payment");
-    assert_text(ann.submit(&sandbox, &[("action", "decline")]).await.expect(200, "to_pay"), "declined the card");
+    // The step has a URL of its own, so going back to it sends no form.
+    let step = format!("{sandbox}?step=bank&notices=never&refunds=");
+    assert_eq!(ann.path, step);
+    assert!(ann.open(&step).await.contains("name=\"notices\" value=\"never\""));
+    assert_text(ann.submit(&step, &[("action", "decline")]).await.expect(200, "to_pay"), "declined the card");
+    assert_text(Browser::new(&shop.world).open(&step).await, "This payment is closed");
     assert_text(Browser::new(&shop.world).open(&sandbox).await, "This payment is closed");
     let sandbox = ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await.link("/sandbox/");
     ann.open(&sandbox).await;

@@ -1,6 +1,6 @@
 //! Buyers choose ticket types and promo codes.
 
-use crate::support::browser::Browser;
+use crate::support::browser::{Browser, Page};
 use crate::support::identity::PASSWORD;
 use crate::support::notifications::{RelayFixture, assert_contains_all};
 use crate::support::shop::{MINUTE, ORGANISATION, Order, SITE, Shop, lines, text};
@@ -289,4 +289,41 @@ async fn untouched_checkout_sells_at_the_full_price() {
     let (mut ann, order) = at_checkout(&shop).await;
     ann.submit(&order, &with_buyer(&[("type-0", "0"), ("type-1", "0"), ("promo", "")])).await.expect(200, "paid");
     assert_eq!(lines(&shop.read("/orders").await["items"], &["/captured/amount"]), ["10000"]);
+}
+
+/// Presses a checkout button other than the order button, with the fields as the page shows them.
+async fn press<'a>(shop: &Shop, browser: &'a mut Browser<'_>, typed: &[(&str, &str)]) -> &'a Page {
+    let mut fields = browser.page.controls(&format!("/holds/{}/order", browser.page.hold()));
+    fields.retain(|(name, _)| typed.iter().all(|(other, _)| other != name));
+    let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).extend_pairs(typed).finish();
+    browser.send("POST", &format!("/showtimes/{}/checkout", shop.showtime), body).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn expired_checkout_keeps_its_total_and_every_choice() {
+    let shop = Shop::open(World::new().with_public_url(SITE), ORGANISATION).await;
+    offer_types(&shop).await;
+    offer_code(&shop, "SPRING", json!({"percentOff": 10})).await;
+    let (mut ann, _) = at_checkout(&shop).await;
+    let chosen = [("type-0", "1"), ("promo", "SPRING"), ("card", "tok_declined"), ("go", "look")];
+    assert!(press(&shop, &mut ann, &chosen).await.expect(200, "checkout").contains("Pay €72"));
+    shop.run(11 * MINUTE, MINUTE).await;
+
+    let page = press(&shop, &mut ann, &[("go", "look")]).await.expect(410, "checkout");
+    let kept = ["€72.00", "−€8.00", "value=\"1\" selected", "value=\"SPRING\"", "value=\"tok_declined\" checked"];
+    assert_contains_all(&page.html, &kept);
+    assert_contains_all(&press(&shop, &mut ann, &[("go", "again")]).await.expect(200, "checkout").html, &kept);
+}
+
+#[tokio::test(start_paused = true)]
+async fn expired_checkout_does_not_guess_the_discount_on_other_prices() {
+    let shop = Shop::open(World::new().with_public_url(SITE), ORGANISATION).await;
+    offer_types(&shop).await;
+    offer_code(&shop, "SPRING", json!({"percentOff": 10})).await;
+    let (mut ann, _) = at_checkout(&shop).await;
+    press(&shop, &mut ann, &[("promo", "SPRING"), ("go", "look")]).await.expect(200, "checkout");
+    shop.run(11 * MINUTE, MINUTE).await;
+
+    let page = press(&shop, &mut ann, &[("type-0", "1"), ("go", "look")]).await.expect(410, "checkout");
+    assert!(page.contains("€80.00") && !page.contains("−€"), "{}", page.html);
 }
