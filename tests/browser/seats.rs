@@ -143,7 +143,7 @@ fn enter_chooses_a_seat_and_a_small_phone_shows_the_whole_basket_bar() {
         json!([seat])
     );
     assert_eq!(window.text("#offer"), None);
-    assert_eq!(window.wait_for(".basket .restricted"), "Enthält einen Platz mit eingeschränkter Sicht");
+    assert_eq!(window.wait_for(".basket .restricted"), "Hinweis: eingeschränkte Sicht");
 
     // A large total must not push the button out.
     window.run("document.querySelector('.handle [data-total]').textContent = '1.234,00 €'");

@@ -57,6 +57,7 @@ async fn basket_checkout_ticket_and_email_name_a_restricted_view() {
     let page = ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
     let lines = "Stalls, row A, seat 1, restricted view€50.00 Stalls, row A, seat 2€50.00";
     assert_eq!(text_of(page, "prices items", "</table>"), lines);
+    assert!(text_of(page, "class=\"order stack", "</p>").contains("restricted view"), "beside the pay button");
 
     let order = format!("/holds/{}/order", page.hold());
     let page = ann.submit(&order, &[("name", "Ann"), ("email", "ann@example.org"), ("card", "tok_ok")]).await;
