@@ -130,7 +130,7 @@ fn enter_chooses_a_seat_and_a_small_phone_shows_the_whole_basket_bar() {
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let window = driver.window(320, 640);
-    window.open(&format!("{}?lang=de", sale_url(&cluster, &showtime)));
+    window.open(&format!("{}?section=Balcony&lang=de", sale_url(&cluster, &showtime)));
     window.wait_for(".map canvas[width]");
     let seat = window.run(
         "const box = [...document.querySelectorAll('.seat')].find((it) => it.textContent.includes('Sicht')).firstChild;
