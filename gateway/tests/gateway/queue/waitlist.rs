@@ -126,16 +126,22 @@ async fn pages_follow_an_offer_to_its_unpaid_order() {
 async fn request_that_the_venue_can_never_meet_is_refused() {
     let fixture = RelayFixture::without_relay().await;
     let world = &fixture.world;
-    sell_stalls(&fixture).await;
-    let form = format!("/showtimes/{}/waitlist", fixture.showtime);
-    // The circle has four seats.
-    for together in [true, false] {
-        let request = json!({"quantity": 5, "category": "Circle", "together": together});
-        world.api(&world.guest().await, &format!("POST {form}"), request).await.expect_problem(422, "out_of_bounds");
+    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "waitlist": true});
+    let form = format!("/showtimes/{}/waitlist", world.showtime(sale).await);
+    // The stalls have two rows of three. The circle's band has four seats and a standing area for five.
+    for (category, quantity, together, status, code) in [
+        ("Stalls", 4, true, 422, "out_of_bounds"),
+        ("Stalls", 3, true, 409, "seats_fit"),
+        ("Stalls", 4, false, 409, "seats_fit"),
+        ("Circle", 5, true, 409, "seats_fit"),
+        ("Circle", 6, false, 422, "out_of_bounds"),
+    ] {
+        let request = json!({"quantity": quantity, "category": category, "together": together});
+        world.api(&world.guest().await, &format!("POST {form}"), request).await.expect_problem(status, code);
     }
     let mut buyer = Browser::new(world);
     buyer.open(&form).await;
-    let page = buyer.submit(&form, &[("quantity", "5"), ("category", "Circle")]).await;
+    let page = buyer.submit(&form, &[("quantity", "6"), ("category", "Circle"), ("together", "1")]).await;
     assert!(page.status == 422 && page.contains("Choose fewer tickets"), "{}", page.html);
 }
 
@@ -187,11 +193,11 @@ async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
     let path = format!("/showtimes/{showtime}/waitlist");
     let guest = world.guest().await;
     let (_, _, admission) = world.admitted(&showtime).await;
-    let circle = json!({"seats": ["Circle-A-1", "Circle-A-2", "Circle-A-3", "Circle-A-4"]});
-    world.ok(&admission, &format!("POST /showtimes/{showtime}/holds"), circle).await;
+    let stalls = json!({"seats": ["Stalls-A-1", "Stalls-A-2", "Stalls-A-3", "Stalls-B-1", "Stalls-B-2", "Stalls-B-3"]});
+    world.ok(&admission, &format!("POST /showtimes/{showtime}/holds"), stalls).await;
     world.ok(&world.guest().await, &format!("POST /showtimes/{showtime}/queue/entries"), Null).await;
 
-    let request = json!({"quantity": 4, "category": "Circle"});
+    let request = json!({"quantity": 1, "category": "Stalls"});
     world.api(&guest, &format!("POST {path}"), request.clone()).await.expect_problem(409, "waitlist_not_open");
     assert_contains_all(&Browser::new(world).open(&path).await.html, &["isn’t open yet"]);
     world.api(&staff, &format!("PATCH {path}"), json!({"offerSeconds": 0})).await.expect_problem(422, "out_of_bounds");
@@ -199,7 +205,7 @@ async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
     assert_eq!([&settings["offerSeconds"], &settings["accepting"]], [&json!(43_200), &json!(true)]);
     assert!(Browser::new(world).open(&format!("/showtimes/{showtime}")).await.contains("Join the waiting list"));
 
-    let with_email = json!({"quantity": 4, "category": "Circle", "email": BOB});
+    let with_email = json!({"quantity": 1, "category": "Stalls", "email": BOB});
     world.api(&guest, &format!("POST {path}"), with_email).await.expect_problem(409, "not_relayed");
     assert_eq!(world.ok(&guest, &format!("POST {path}"), request).await["position"], 1);
 }
@@ -352,7 +358,7 @@ async fn waiting_buyer_sees_the_entry_the_offer_and_the_unpaid_order() {
 
     fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
     let email = offer_to(&fixture, BOB).await;
-    assert_contains_all(&laptop.open("/tickets").await.html, &["hold these tickets for you until"]);
+    assert_contains_all(&laptop.open("/tickets").await.html, &["holding tickets for you until"]);
     laptop.open(link_in(&email.text)).await;
     let action = format!("/holds/{}/order", laptop.page.hold());
     laptop.submit(&action, &[("name", "Bob"), ("email", BOB), ("card", "tok_declined")]).await;
