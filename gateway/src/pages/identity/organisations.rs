@@ -3,6 +3,7 @@
 use super::shared::{
     PageResult, form_with_confirmation, form_with_error, form_with_values, to_invitation_error, unknown_action,
 };
+use crate::common::validation::check_name;
 use crate::http::extract::Query;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
@@ -62,6 +63,8 @@ pub(crate) async fn change(caller: Caller, mut visit: Visit, form: Form) -> Page
     };
     let (field, why) = match problem.code() {
         Code::AlreadyExists if what != "invite" => ("name", "exists"),
+        // A name that is valid by itself is refused only if another organisation has it.
+        Code::OutOfBounds if what == "rename" && check_name("name", name).is_ok() => ("name", "exists"),
         _ => to_invitation_error(problem)?,
     };
     // The field `name` belongs to the form that creates an organisation, and to no row's form.

@@ -182,7 +182,11 @@ impl Visit {
 
     /// Remembers the `?next=` target until an emailed link is opened in this browser.
     pub(super) fn remember_next(&mut self) -> Result<(), Problem> {
-        self.add_cookie(account_cookies::return_path_cookie(&self.app, self.next_param().as_deref())?);
+        let next = self.next_param();
+        // A sale's entry page has nothing left to ask once the link is opened, or else the sale leads back to it.
+        let sale =
+            next.as_deref().filter(|path| path.starts_with("/showtimes/")).and_then(|it| it.strip_suffix("/entry"));
+        self.add_cookie(account_cookies::return_path_cookie(&self.app, sale.or(next.as_deref()))?);
         Ok(())
     }
 

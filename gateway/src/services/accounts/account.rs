@@ -5,6 +5,7 @@ use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation;
 use crate::services::context::user_orders::complete_orders;
+use crate::services::sessions::SessionService;
 use crate::services::sessions::account_store::{extract_number, parse_link_token};
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::language_code;
@@ -65,18 +66,12 @@ impl AccountService {
     pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {
         let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         match (&account.new_email, &account.email) {
-            (Some(email), _) => self.send_confirmation_link(user, email, Purpose::Move).await,
+            (Some(email), _) => send_confirmation_link(&self.sessions, user, email, Purpose::Move).await,
             (None, Some(email)) if !account.is_confirmed => {
-                self.send_confirmation_link(user, email, Purpose::Confirm).await
+                send_confirmation_link(&self.sessions, user, email, Purpose::Confirm).await
             }
             (None, _) => Err(out_of_bounds("email", "the account has no unconfirmed email address")),
         }
-    }
-
-    async fn send_confirmation_link(&self, user: UserId, email: &str, purpose: Purpose) -> Result<(), ServiceError> {
-        let key = AddressKey::of_mail(email);
-        self.sessions.find_address_owner(key).await?;
-        self.sessions.send_address_step(key, AddressStep::MailFor(user, purpose)).await.map(drop)
     }
 
     /// Confirms the address of a new account, or a change of address. The link alone is not enough, because a stranger
@@ -98,7 +93,7 @@ impl AccountService {
             self.verify_account_password(&account, password.ok_or(Denial::Credentials)?).await?;
         }
         if is_change {
-            return self.take_new_address(user, &account, token).await;
+            return take_new_address(&self.sessions, user, &account, token).await;
         }
         self.sessions.change_account(user, AccountChange::Confirm(secret)).await?;
         self.sessions.evict_cached_sessions(user, &account);
@@ -161,7 +156,7 @@ impl AccountService {
         let key = AddressKey::of_mail(&email);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
         self.sessions.change_account(user, AccountChange::WantAddress(email.clone())).await?;
-        self.send_confirmation_link(user, &email, Purpose::Move).await
+        send_confirmation_link(&self.sessions, user, &email, Purpose::Move).await
     }
 
     /// Changes the account's email to the address that received this link. Only the account that requested the change
@@ -171,20 +166,7 @@ impl AccountService {
         if self.sessions.get_own_account(caller).await?.user != user {
             return Err(Denial::OtherAddress.into());
         }
-        self.take_new_address(user, &account, token).await
-    }
-
-    async fn take_new_address(&self, user: UserId, account: &Account, token: &str) -> Result<(), ServiceError> {
-        let email = account.new_email.clone().ok_or(ServiceError::SignInLinkExpired)?;
-        let claimed_at = self.sessions.claim_address(AddressKey::of_mail(&email), user).await?;
-        self.sessions
-            .change_account(user, AccountChange::TakeAddress(email, claimed_at, Some(parse_link_token(token)?.1)))
-            .await?;
-        self.sessions.evict_cached_sessions(user, account);
-        if let Some(old) = account.confirmed() {
-            self.sessions.release_address(AddressKey::of_mail(old), user).await;
-        }
-        Ok(())
+        take_new_address(&self.sessions, user, &account, token).await
     }
 
     /// The orders placed with the caller's confirmed email address, and the tickets sent to it. Former addresses count
@@ -267,4 +249,35 @@ impl AccountService {
         orders.sort_by_key(|found| Reverse((found.order.placed_at, found.order.order)));
         Ok(AddressTickets { orders, received, is_complete: has_all && has_own })
     }
+}
+
+/// Emails the link with which an account confirms this address.
+async fn send_confirmation_link(
+    sessions: &SessionService,
+    user: UserId,
+    email: &str,
+    purpose: Purpose,
+) -> Result<(), ServiceError> {
+    let key = AddressKey::of_mail(email);
+    sessions.find_address_owner(key).await?;
+    sessions.send_address_step(key, AddressStep::MailFor(user, purpose)).await.map(drop)
+}
+
+/// Gives an account the new address that this link confirms, and releases its old one.
+async fn take_new_address(
+    sessions: &SessionService,
+    user: UserId,
+    account: &Account,
+    token: &str,
+) -> Result<(), ServiceError> {
+    let email = account.new_email.clone().ok_or(ServiceError::SignInLinkExpired)?;
+    let claimed_at = sessions.claim_address(AddressKey::of_mail(&email), user).await?;
+    sessions
+        .change_account(user, AccountChange::TakeAddress(email, claimed_at, Some(parse_link_token(token)?.1)))
+        .await?;
+    sessions.evict_cached_sessions(user, account);
+    if let Some(old) = account.confirmed() {
+        sessions.release_address(AddressKey::of_mail(old), user).await;
+    }
+    Ok(())
 }

@@ -111,6 +111,8 @@ async fn failed_logins_are_throttled_but_magic_link_works() {
 
     let reset = async || world.api("", "POST /auth/mail", json!({"email": ANN, "purpose": "reset"})).await;
     assert_eq!(reset().await.status, 202);
+    fixture.link(ANN, "/account/reset").await;
+    assert_eq!(reset().await.status, 202);
     let late = fixture.link(ANN, "/account/reset").await;
     reset().await.expect_problem(429, "too_many_tries");
     world.advance(HOUR).await;
