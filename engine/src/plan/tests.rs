@@ -450,7 +450,7 @@ fn rejects_input_that_is_not_a_plan() {
         name twice
             plan: duplicate field `name` at line 1 column 20
         more after the plan
-            plan: trailing characters at line 1 column 1506
+            plan: trailing characters at line 1 column 1509
     "#]]
     .assert_eq(&transcript);
 }

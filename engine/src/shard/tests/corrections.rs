@@ -40,7 +40,7 @@ fn reversed_transfer_reopens_the_order_and_keeps_its_seats() {
         8s org reverse o1 p1              => o1 pendingPayment until 8s: A1 A2, 10000, captured 6000, due 6000
         9s org reverse o1 p3              => o1 expired: A1 A2, 10000
         9s bob hold A1                    => h2 of bob: A1, 5000 until 309s
-        9s org show ledger                => 2s transfer Payment 4000, 8s transfer Payment -4000, 3s transfer Payment 6000, 4s transfer Payment -6000, 3s transfer Payment 6000, 9s transfer Payment -6000
+        9s org show ledger                => 2s transfer Payment 4000, 2s transfer Payment -4000, 3s transfer Payment 6000, 3s transfer Payment -6000, 3s transfer Payment 6000, 3s transfer Payment -6000
     "#]]);
 }
 
@@ -58,7 +58,7 @@ fn money_that_was_paid_back_cannot_be_reversed() {
         7s org reverse o1 p1 900s   => o1 pendingPayment until 900s: A2, 5000
         7s org show problems        => payments.reversed, payments.reversed, orders.reopened
         8s bob hold A1 A2           => refused: A2 not available
-        8s org show ledger          => 2s transfer Payment 10000, 7s transfer Payment -10000, 4s cash Refund -5000, 6s cash Refund 5000
+        8s org show ledger          => 2s transfer Payment 10000, 2s transfer Payment -10000, 4s cash Refund -5000, 6s cash Refund 5000
     "#]]);
 }
 
