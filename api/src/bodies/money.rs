@@ -140,7 +140,7 @@ pub struct TransferTermsBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ArrivedInput {
     pub amount: MoneyInput,
-    /// The bank's booking date, such as `2027-01-31`. Default: today.
+    /// The bank's booking date, such as `2027-01-31`. Default: the day of the unmatched credit that `lineId` names, or today.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
