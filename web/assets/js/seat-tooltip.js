@@ -24,7 +24,7 @@ export class SeatTooltip {
     this.priceOf = priceOf;
     this.choose = choose;
     this.element = /** @type {HTMLElement} */ (one(".tip", map.element));
-    /** @type {(area: string, button: HTMLButtonElement) => void} adds a standing place to the basket */
+    /** @type {(area: string, button: HTMLButtonElement) => unknown} adds a standing place to the basket */
     this.addPlace = () => {};
     /** The standing area that is shown. @type {{area: import("./venue.js").Area, x: number, y: number, stays: boolean} | null} */
     this.area = null;
@@ -88,7 +88,7 @@ export class SeatTooltip {
     this.place(...map.toScreen(venue.x[seat], venue.y[seat]), stays);
   }
 
-  /** Shows a standing area. Its button adds one place and stays, so that a party can press it again. */
+  /** Shows a standing area. Its button adds one place, and the tooltip then uncovers the map. */
   showArea() {
     if (!this.area) return;
     const { area, x, y, stays } = this.area;
@@ -97,7 +97,10 @@ export class SeatTooltip {
     const button = this.fill(area.name, details.join(", "));
     button.hidden = !stays || !area.free;
     button.textContent = text(this.map.shapes.mine.has(area.name) ? "take-another" : "take");
-    button.onclick = () => this.addPlace(area.name, button);
+    button.onclick = async () => {
+      await this.addPlace(area.name, button);
+      if (this.area?.area === area) this.hide();
+    };
     this.place(x, y, stays);
   }
 

@@ -272,7 +272,7 @@ form.onPage = (page) => {
   list.adopt(venue);
   show();
   map?.refresh(null);
-  // The map stays on a standing area while the buyer adds places there.
+  // The map stays on a standing area while the buyer adds a place there.
   if (!tip?.area?.stays) reveal();
 };
 
@@ -364,7 +364,7 @@ function addPlace(area, button) {
   if (!(own instanceof HTMLFormElement)) return showError(text("failed"));
   button.name = "quantity";
   button.value = "1";
-  form.send(own, button);
+  return form.send(own, button);
 }
 
 /** Keeps the cards of standing areas in step with the map. @param {Record<string, {available: number}>} areas */

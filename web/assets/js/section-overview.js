@@ -24,7 +24,11 @@ export class SectionOverview {
       const seats = [];
       for (const row of venue.rowsOf(name)) for (let seat = venue.rowStart[row]; seat < venue.rowStart[row + 1]; seat += 1) seats.push(seat);
       const middle = (/** @type {Float32Array} */ axis) => seats.reduce((sum, seat) => sum + axis[seat], 0) / seats.length;
-      return { name, seats, x: middle(venue.x), y: middle(venue.y), outline: convexHull(seats.map((seat) => [venue.x[seat], venue.y[seat]])), path: new Path2D() };
+      const bands = [...new Set(seats.map((seat) => venue.category[seat]))];
+      const [row = 0] = venue.rowsOf(name);
+      const [first, last] = [venue.rowStart[row], venue.rowStart[row + 1] - 1];
+      const angle = Math.atan((venue.y[last] - venue.y[first]) / (venue.x[last] - venue.x[first])) || 0; // of the rows
+      return { name, seats, bands, angle, x: middle(venue.x), y: middle(venue.y), outline: convexHull(seats.map((seat) => [venue.x[seat], venue.y[seat]])), path: new Path2D() };
     }).filter((shape) => shape.seats.length);
   }
 
@@ -71,15 +75,29 @@ export class SectionOverview {
     const [x, y] = this.map.toScreen(shape.x, shape.y);
     const short = shape.name.replace(/^.*[\s-](?=\S{1,4}$)/, "");
     const isInside = (/** @type {number} */ x, /** @type {number} */ y) => ctx.isPointInPath(shape.path, x * ratio, y * ratio) || ctx.isPointInStroke(shape.path, x * ratio, y * ratio);
-    for (const lines of [...[shape.name, short].flatMap((name) => prices.map((price) => [name, price])), [shape.name], [short]]) {
+    // "From" would suggest dearer seats in a section that has none.
+    const hasOnePrice = new Set(shape.bands.map((band) => this.prices[band]?.amount)).size === 1;
+    const priced = [shape.name, short].flatMap((name) => (hasOnePrice ? prices.slice(-1) : prices).map((price) => [name, price]));
+    // In a narrow section on a curve, the price only fits along the rows.
+    const turned = priced.slice(-1).map((lines) => ({ lines, angle: shape.angle }));
+    const upright = (/** @type {string[]} */ lines) => ({ lines, angle: 0 });
+    // Letters in the colour of the background would vanish beyond the edge.
+    const rises = ink === this.map.palette.background ? [-0.4, 0.35] : [0];
+    for (const { lines, angle } of [...priced.map(upright), ...turned, upright([shape.name]), upright([short])]) {
+      const [sin, cos] = [Math.sin(angle), Math.cos(angle)];
       for (const size of FONT_SIZES.filter((size) => size <= Math.max(10, 3 * this.map.seatSize))) {
-        const yOf = (/** @type {number} */ line) => y + (line - (lines.length - 1) / 2) * size * 1.1;
-        // Letters in the colour of the background would vanish beyond the edge.
-        const rises = ink === this.map.palette.background ? [-0.45 * size, 0.4 * size] : [0];
-        const fits = (/** @type {string} */ text, /** @type {number} */ line) =>
-          [-0.53, 0.53].every((side) => rises.every((rise) => isInside(x + side * names.widthOf(text, size), yOf(line) + rise)));
+        const below = (/** @type {number} */ line) => (line - (lines.length - 1) / 2) * size * (angle ? 1 : 1.1);
+        const fits = (/** @type {string} */ text, /** @type {number} */ line) => [-0.53, 0.53].every((side) => rises.every((rise) => {
+          const [along, down] = [side * names.widthOf(text, size), below(line) + rise * size];
+          return isInside(x + along * cos - down * sin, y + along * sin + down * cos);
+        }));
         if (!lines.every(fits)) continue;
-        return lines.forEach((text, line) => names.place(text, x, yOf(line), size, ink));
+        if (!angle) return lines.forEach((text, line) => names.place(text, x, y + below(line), size, ink));
+        ctx.save();
+        ctx.translate(x, y);
+        ctx.rotate(angle);
+        lines.forEach((text, line) => names.write(text, 0, below(line), size, ink));
+        return ctx.restore();
       }
     }
   }

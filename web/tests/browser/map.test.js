@@ -1,5 +1,6 @@
 import { SeatMap } from "../../assets/js/seat-map.js";
 import { SeatTooltip } from "../../assets/js/seat-tooltip.js";
+import { SectionOverview } from "../../assets/js/section-overview.js";
 import { equal, test, until } from "./harness.js";
 import { oneRow, stadium } from "./venues.js";
 
@@ -164,7 +165,7 @@ await test("the stage and the standing areas are labelled where the plan draws t
   equal(map.venue.y[0], 0, "no section is moved behind a drawn stage");
 });
 
-await test("tapping a standing area offers a place while one is free", () => {
+await test("tapping a standing area offers a place while one is free", async () => {
   const map = groundMap();
   map.element.insertAdjacentHTML("beforeend", '<div class="tip" hidden><strong></strong><span></span><button></button></div>');
   const tip = new SeatTooltip(map, () => "", () => {}, () => null);
@@ -173,7 +174,9 @@ await test("tapping a standing area offers a place while one is free", () => {
   tip.addPlace = (area) => (added = area);
   map.onPoint(-1, ...map.toScreen(-8_000, 1_000), true, true);
   button.click();
-  equal([tip.element.hidden, button.hidden, added], [false, false, "Pitch"]);
+  equal([button.hidden, added], [false, "Pitch"]);
+  await until(() => tip.element.hidden);
+  map.onPoint(-1, ...map.toScreen(-8_000, 1_000), true, true);
   map.venue.applyUpdate({ areas: { Pitch: { available: 0 } } });
   tip.showArea();
   equal(button.hidden, true, "it has sold out");
@@ -186,4 +189,13 @@ await test("the tooltip names a restricted view", () => {
   map.element.insertAdjacentHTML("beforeend", '<div class="tip"></div>');
   const tip = new SeatTooltip(map, () => "£75", () => {}, () => null);
   equal([tip.describe(38), tip.describe(39)], ["£75", "£75, restricted view"]);
+});
+
+await test("only a section with several prices says “from”", () => {
+  const venue = stadium(2_000);
+  venue.category[0] = 2;
+  const map = phoneMap(venue);
+  map.sections = new SectionOverview(map, [10, 20, 30].map((amount) => ({ amount, labels: [`from £${amount}`, `£${amount}`] })));
+  map.resize();
+  equal(map.names.written.map(({ text }) => text).filter((text) => text.includes("£")), ["from £10", "£20"]);
 });

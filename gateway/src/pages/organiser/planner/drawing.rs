@@ -56,25 +56,47 @@ pub(in crate::pages::organiser) fn draw_venue(map: &SeatMap, profile: &Profile) 
     let points: Vec<[i64; 2]> = dots.iter().map(|dot| projection.apply(dot.x, dot.y)).collect();
     let mut labels = label(map, &points);
     labels.stage_offset = (depth.unwrap_or_default() * projection.scale).round() as i64;
-    labels.stage = map.shapes.stage.as_ref().map(|stage| draw_shape(stage, "", 0, &projection));
+    labels.stage = map.shapes.stage.as_ref().map(|stage| draw_shape(stage, "", 0, &[], &projection));
     let mut areas: Vec<_> =
         map.shapes.areas.iter().filter_map(|(&id, outline)| Some((map.area(id)?, outline))).collect();
     areas.sort_by_key(|(_, outline)| {
         let [[left, top], [right, bottom]] = outline.bounds();
         Reverse((right - left) * (bottom - top))
     });
-    let areas = areas.into_iter();
-    labels.areas = areas.map(|(area, it)| draw_shape(it, &area.name, area.category.0.into(), &projection)).collect();
+    let boxes: Vec<Bounds> = areas.iter().map(|(_, outline)| outline.bounds()).collect();
+    for (at, (area, outline)) in areas.into_iter().enumerate() {
+        labels.areas.push(draw_shape(outline, &area.name, area.category.0.into(), &boxes[at + 1..], &projection));
+    }
     (Some(draw(&dots, &projection)), labels)
 }
 
-fn draw_shape(outline: &Polygon, name: &str, band: usize, projection: &Projection) -> PlanShape {
+/// The top left and bottom right corners of a box.
+type Bounds = [[i64; 2]; 2];
+
+/// The largest part of a box that lies beside `cover`.
+fn uncovered(room: Bounds, cover: &Bounds) -> Bounds {
+    let [[left, top], [right, bottom]] = room;
+    let [[cover_left, cover_top], [cover_right, cover_bottom]] = *cover;
+    let sides = [
+        [[left, top], [right.min(cover_left), bottom]],
+        [[left.max(cover_right), top], [right, bottom]],
+        [[left, top], [right, bottom.min(cover_top)]],
+        [[left, top.max(cover_bottom)], [right, bottom]],
+    ];
+    let sides = sides.into_iter().filter(|[min, max]| min[0] < max[0] && min[1] < max[1]);
+    sides.max_by_key(|[min, max]| (max[0] - min[0]) * (max[1] - min[1])).unwrap_or(room)
+}
+
+/// The label keeps clear of `covers`, the boxes of the shapes that are drawn on top.
+fn draw_shape(outline: &Polygon, name: &str, band: usize, covers: &[Bounds], projection: &Projection) -> PlanShape {
     let corners = outline.0.iter().map(|&[x, y]| projection.apply(x.into(), y.into()));
     let points = corners.map(|[x, y]| format!("{x},{y}")).collect::<Vec<_>>().join(" ");
-    let [[left, top], [right, bottom]] = outline.bounds().map(|[x, y]| projection.apply(x as f64, y as f64));
+    let room = covers.iter().fold(outline.bounds(), uncovered);
+    let [[left, top], [right, bottom]] = room.map(|[x, y]| projection.apply(x as f64, y as f64));
     // The stage has no name here, and its label has about six letters.
     let letters = name.chars().count().max(6) as i64;
-    let font_size = ((right - left) / letters).min((bottom - top) / 3).max(9);
+    let [plan_width, _] = projection.apply(projection.right, projection.bottom);
+    let font_size = ((right - left) / letters).min((bottom - top) / 3).min(plan_width / 30).max(9);
     let label = PlanLabel { name: name.to_owned(), x: left.midpoint(right), y: top.midpoint(bottom) };
     PlanShape { points, label, font_size, band }
 }
@@ -288,6 +310,13 @@ mod tests {
         let stage = drawn.1.stage.unwrap();
         assert!(stage.points.starts_with("5,"), "{}", stage.points);
         assert!(seats_in(&drawn.0.unwrap()).iter().all(|[x, _]| *x > stage.label.x));
+    }
+
+    #[test]
+    fn area_label_keeps_clear_of_an_area_on_top() {
+        let pitch = [[0, 0], [100, 60]];
+        assert_eq!(uncovered(pitch, &[[0, 10], [40, 50]]), [[40, 0], [100, 60]]);
+        assert_eq!(uncovered(pitch, &[[200, 10], [240, 50]]), pitch);
     }
 
     #[test]
