@@ -38,6 +38,8 @@ pub(crate) struct MatchedStatement {
     pub(crate) has_balance_mismatch: bool,
     /// Identifies the statement by its lines.
     pub(crate) id: u64,
+    /// All debits and reversals, whether or not they name an order.
+    outgoing: Vec<Entry>,
     zone: TimeZone,
 }
 
@@ -137,6 +139,7 @@ impl BankTransferService {
                 report,
                 has_balance_mismatch: statement.has_balance_mismatch,
                 id,
+                outgoing: debits,
                 zone: matcher.zone,
             }
         };
@@ -176,6 +179,7 @@ impl BankTransferService {
             let matched = credits.filter(|it| it.is_open && !refused.contains(&it.line)).map(|it| (it.line, it));
             let matched = matched.collect::<BTreeMap<_, _>>().into_values().collect();
             self.reconcile_credits(lock, matched, &BTreeSet::new()).await?;
+            self.mark_debited_credits(lock, &statement.outgoing).await?;
             tracing::info!(event = "statement_imported", %organisation, by = %caller.user, "bank statement imported");
             Ok(MatchedStatement { lines, ..statement })
         };

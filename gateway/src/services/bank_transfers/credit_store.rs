@@ -194,17 +194,27 @@ impl BankTransferService {
         self.save_credits(lock, &changed).await
     }
 
-    /// Reconciles every open credit, after a request was interrupted.
-    pub(super) async fn reconcile_open_credits(&self, lock: BookingLock) -> Result<(), ServiceError> {
-        let mut after = None;
+    /// All of an organisation's open credits, whose number the engine limits.
+    pub(super) async fn load_open_credits(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<Vec<UnmatchedCredit>, ServiceError> {
+        let mut credits = Vec::<UnmatchedCredit>::new();
         let mut has_more = self.stores_credits().await?;
         while has_more {
-            let limit = CREDITS_BATCH_MAX as u32;
-            let query = GetCreditPage { organisation: lock.organisation, is_open: true, after, limit };
+            let after = credits.last().map(|credit| (credit.day, credit.line));
+            let query = GetCreditPage { organisation, is_open: true, after, limit: CREDITS_BATCH_MAX as u32 };
             let page = self.ctx.cluster.read(query).await?;
-            after = page.credits.last().map(|credit| (credit.day, credit.line));
             has_more = page.has_more;
-            self.reconcile_credits(lock, page.credits, &BTreeSet::new()).await?;
+            credits.extend(page.credits);
+        }
+        Ok(credits)
+    }
+
+    /// Reconciles every open credit, after a request was interrupted.
+    pub(super) async fn reconcile_open_credits(&self, lock: BookingLock) -> Result<(), ServiceError> {
+        for batch in self.load_open_credits(lock.organisation).await?.chunks(CREDITS_BATCH_MAX) {
+            self.reconcile_credits(lock, batch.to_vec(), &BTreeSet::new()).await?;
         }
         Ok(())
     }

@@ -3,6 +3,7 @@
 pub(super) mod bank_statements;
 mod booking_lock;
 pub(super) mod credit_store;
+mod later_debits;
 pub(super) mod line_bookings;
 pub(super) mod line_reversals;
 pub(super) mod payer_memo;

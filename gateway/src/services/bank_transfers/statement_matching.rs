@@ -144,7 +144,10 @@ impl StatementLine {
         credit.amount = entry.amount;
         credit.is_open = true;
         credit.orders = self.orders.iter().copied().take(CREDIT_ORDERS_MAX).collect();
-        self.status.reason().unwrap_or_default().clone_into(&mut credit.reason);
+        // The debit that gave this reason may be in another statement.
+        if credit.reason != ReviewReason::Reversed.as_str() {
+            self.status.reason().unwrap_or_default().clone_into(&mut credit.reason);
+        }
         credit.is_currency_assumed = entry.is_currency_assumed;
         if !credit.is_erased {
             credit.details =

@@ -368,3 +368,15 @@ async fn level_6_matches_lines_without_listing_them() {
     assign(&shop, &bob, &line, 2_500).await.expect_problem(503, "upgrading");
     reverse_last(&shop, &ann, false).await.expect(StatusCode::OK);
 }
+
+#[tokio::test(start_paused = true)]
+async fn credit_that_a_later_statement_pays_back_gets_a_warning() {
+    let (shop, _) = shop().await;
+    import(&shop, "", &unknown(75)).await;
+    import(&shop, "", &format!("{HEAD}20.11.2026;Printers Ltd;Posters;-75\n")).await;
+    assert_ne!(first(&shop).await["reason"], "reversed");
+    import(&shop, "", &format!("{HEAD}20.11.2026;Cy Doe;Saturday;-75\n")).await;
+    import(&shop, "", &unknown(75)).await;
+    assert_eq!(first(&shop).await["reason"], "reversed");
+    assert_text(signed_in(&shop.world, ORGANISATION).await.open(LIST).await, "seems to take this transfer back");
+}
