@@ -36,7 +36,8 @@ impl Balance {
     }
 
     pub(super) fn add_line(&mut self, line: &OrderLine, count: i64) {
-        let group = TicketGroup { category: line.category, type_name: line.type_name.clone(), price: line.price.amount };
+        let group =
+            TicketGroup { category: line.category, type_name: line.type_name.clone(), price: line.price.amount };
         self.add_tickets(group, count);
     }
 

@@ -91,8 +91,10 @@ impl Shard {
     fn infer_exchanges(&self, order: &OrderView) -> Vec<SaleChange> {
         let entries = self.counter.entries_of(order.order).iter();
         let paid = entries.filter(|it| it.kind == CounterEntryKind::Exchange && it.amount.amount > 0);
-        paid.map(|it| Balance::of_kept(it.amount.amount).into_change(SaleCause::Exchange(Some(it.payment)), it.at, it.at))
-            .collect()
+        paid.map(|it| {
+            Balance::of_kept(it.amount.amount).into_change(SaleCause::Exchange(Some(it.payment)), it.at, it.at)
+        })
+        .collect()
     }
 
     /// The refunds that explain the order's void lines, and the difference between its total and the money that it has `kept`.
