@@ -160,3 +160,24 @@ async fn new_ticket_link_takes_the_order_off_the_other_device() {
     it.laptop.submit(&format!("{order}/link"), &[]).await;
     assert!(it.phone.open("/tickets").await.contains("No tickets yet"), "{}", it.phone.page.html);
 }
+
+#[tokio::test(start_paused = true)]
+async fn paid_order_does_not_warn_that_its_slow_queue_is_unreachable() {
+    let world = World::new().with_public_url(ORIGIN);
+    let mut it = TwoDevices::called(&world).await;
+    it.claim_on_phone().await;
+    buy(&mut it.phone, &it.path).await;
+    *world.cluster.query_latency.lock() = std::time::Duration::from_millis(600);
+    let page = it.laptop.open(&it.phone.path).await.expect(200, "paid");
+    assert!(!page.contains("reach one of your queues"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn signing_out_takes_a_shared_place_and_its_tickets_off_the_device() {
+    let world = World::new().with_public_url(ORIGIN);
+    let mut it = TwoDevices::called(&world).await;
+    it.claim_on_phone().await;
+    buy(&mut it.phone, &it.path).await;
+    it.phone.send_once("POST", "/organiser/sign-out", "key=1".to_owned()).await;
+    assert!(it.phone.open("/tickets").await.contains("No tickets yet"), "{}", it.phone.page.html);
+}
