@@ -37,7 +37,8 @@ impl Model {
         let foreign = before.foreign.iter().position(|it| it.captured.currency == amount.currency);
         let mut taken = amount.amount;
         let is_backdated = entry.moved_at.is_some_and(|at| at < entry.begun_at);
-        let is_correction = !is_recall && (entry.payment_method == BY_TRANSFER || is_backdated);
+        let is_tender = [BY_CASH, BY_TERMINAL].contains(&entry.payment_method.as_str());
+        let is_correction = entry.payment_method == BY_TRANSFER && !is_recall || is_tender && is_backdated;
         if !is_refund {
             if let Some(open) = self.submitted_refund(args.order) {
                 return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });

@@ -76,6 +76,7 @@ impl Model {
         if self.shows.get(&id).is_some_and(|show| show.created == *args) {
             return Ok(Outcome::ShowtimeCreated { showtime: id, commitment });
         }
+        args.seat_map.check_with_rules(Rules::at(self.level)).map_err(|error| bounds("plan", error.to_string()))?;
         let prices = args.prices.len();
         let categories = args.seat_map.categories.len();
         if prices != categories {

@@ -48,6 +48,23 @@ impl Balance {
         }
     }
 
+    /// Cancels gained tickets against lost ones of the same price. A corrected plan can move a sold seat to another
+    /// category, which is no sale.
+    pub(super) fn ignore_regrouping(&mut self) {
+        let gained: Vec<_> = self.tickets.iter().filter(|it| *it.1 > 0).map(|it| (it.0.clone(), *it.1)).collect();
+        for (group, count) in gained {
+            let mut left = count;
+            for (_, lost) in self.tickets.iter_mut().filter(|(other, count)| other.price == group.price && **count < 0)
+            {
+                let moved = left.min(-*lost);
+                *lost += moved;
+                left -= moved;
+            }
+            self.tickets.insert(group, left);
+        }
+        self.tickets.retain(|_, count| *count != 0);
+    }
+
     pub(super) fn into_change(self, cause: SaleCause, at: Timestamp, recorded_at: Timestamp) -> SaleChange {
         let Self { kept, unallocated, shortfall, tickets } = self;
         let tickets = tickets.into_iter().map(|(group, count)| TicketCount { group, count }).collect();

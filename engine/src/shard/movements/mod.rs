@@ -47,6 +47,9 @@ impl Shard {
         }
         let mut change = self.sale_balance(self.order(id).expect("the caller found the order"));
         self.sale_changes.get(id.counter()).into_iter().flatten().for_each(|earlier| change.subtract(earlier));
+        if !matches!(cause, SaleCause::Exchange(_)) {
+            change.ignore_regrouping();
+        }
         if change == Balance::default() {
             return;
         }
@@ -84,6 +87,7 @@ impl Shard {
                 self.orders.get(counter).ok_or_else(|| format!("order {counter} has sale changes and is missing"))?;
             let mut rest = self.sale_balance(order);
             changes.iter().for_each(|change| rest.subtract(change));
+            rest.ignore_regrouping();
             if rest != Balance::default() {
                 return Err(format!("the sale changes of {} leave {rest:?}", order.order));
             }

@@ -21,8 +21,7 @@ impl Shard {
         if self.state.rules().ends_are_final {
             self.transactions.change(args.order, |payment_history| payment_history.was_canceled = true);
         }
-        self.close_unpaid_order(args.order, OrderState::Canceled);
-        let order = self.order_mut(args.order).clone();
+        let order = self.close_unpaid_order(args.order, OrderState::Canceled).clone();
         let user = order.user;
         let places = order.places.clone();
         let total = order.total;

@@ -155,8 +155,7 @@ impl Shard {
         let hold = self.free_hold(hold_id);
         self.count_promo_use(id, false);
         self.set_shared_code_use(id, SharedCodeUse::GivenBack);
-        self.close_unpaid_order(id, OrderState::Expired);
-        let order = self.order_mut(id);
+        let order = self.close_unpaid_order(id, OrderState::Expired);
         let showtime = order.showtime;
         events.push(
             showtime,
@@ -169,7 +168,7 @@ impl Shard {
     }
 
     /// Moves a pending order to `state`. Its part payments become due for refund.
-    fn close_unpaid_order(&mut self, id: OrderId, state: OrderState) {
+    fn close_unpaid_order(&mut self, id: OrderId, state: OrderState) -> &OrderView {
         let has_money = self.order(id).is_ok_and(|order| order.refund_due.amount > 0);
         if has_money {
             self.begin_sale_change(id);
@@ -179,6 +178,7 @@ impl Shard {
         if has_money {
             self.book_sale_change(id, crate::SaleCause::End, self.state.now);
         }
+        self.order(id).expect("the caller found the order")
     }
 
     /// Whether a place of an unpaid order can no longer admit. A guest who came in before their transfer was reversed

@@ -16,8 +16,8 @@ use crate::shard::holds::Hold;
 use crate::shard::orders::{due_in, has_refund_due, net_captured};
 use crate::shard::tax::CreditedLine;
 use crate::{
-    BY_TRANSFER, Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places, Refusal,
-    ReverseEntry, SaleCause, Timestamp, Transaction, TransactionKind, TransactionState,
+    BY_CASH, BY_TERMINAL, BY_TRANSFER, Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places,
+    Refusal, ReverseEntry, SaleCause, Timestamp, Transaction, TransactionKind, TransactionState,
 };
 
 /// The reason given for released seats.
@@ -25,6 +25,16 @@ const REASON: &str = "the payment was reversed";
 
 fn not_reversible() -> Refusal {
     Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed")
+}
+
+/// Whether a reversal counts on the day of its entry, as if that had never happened. A recall moves money today, and the
+/// cash-up shows what each clerk did, except for a payout that was recorded for an earlier day.
+fn corrects_its_own_day(entry: &Transaction, is_recall: bool) -> bool {
+    match entry.payment_method.as_str() {
+        BY_TRANSFER => !is_recall,
+        BY_CASH | BY_TERMINAL => entry.moved_at < Some(entry.begun_at),
+        _ => false,
+    }
 }
 
 impl Shard {
@@ -80,10 +90,7 @@ impl Shard {
         }
 
         let now = self.state.now;
-        // An entry that was made by mistake never happened, so its correction counts on the same day. The counter's entries
-        // are the exception, because a cash-up shows what each clerk did.
-        let is_outside_counter = entry.payment_method == BY_TRANSFER || entry.moved_at < Some(entry.begun_at);
-        let is_correction = !is_recall && is_outside_counter && self.state.rules().dates_movements;
+        let is_correction = self.state.rules().dates_movements && corrects_its_own_day(&entry, is_recall);
         let returned_at = if is_correction { entry.moved_at.unwrap_or(now) } else { now };
         let mut booked_at = returned_at;
         self.begin_sale_change(id);

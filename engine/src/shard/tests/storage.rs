@@ -123,7 +123,7 @@ fn malformed_row_keys_are_detected() {
             }
         }
     }
-    assert!(tables.len() == 26, "{tables:02x?}");
+    assert!(tables.len() == 27, "{tables:02x?}");
 }
 
 #[test]

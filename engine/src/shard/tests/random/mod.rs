@@ -278,7 +278,15 @@ impl CommandGenerator {
         // Scarce seats exercise orphans, waitlists and splits.
         let is_scarce = dice.one_in(2);
         let creations = [1, 2].map(|number| any::create(&mut dice, number));
-        for args in creations {
+        // Outlines need the latest level, so the first venue decides whether the run begins there.
+        let has_shapes = !creations[0].seat_map.shapes.is_empty();
+        if has_shapes {
+            planned.push(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+        }
+        for mut args in creations {
+            if !has_shapes {
+                std::sync::Arc::make_mut(&mut args.seat_map).shapes = Shapes::default();
+            }
             let showtime = args.showtime;
             let seats = args.seat_map.seat_count() as u64;
             planned.push(ShardCommand::CreateShowtime(args));
