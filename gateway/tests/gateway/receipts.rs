@@ -55,7 +55,9 @@ async fn sale_and_refund_are_numbered_and_add_up_in_the_ledger() {
 
     let taxes = json!([{"rate": "19", "net": eur(4_202), "tax": eur(798), "gross": eur(5_000)}]);
     let journal = fixture.read("/receipts").await;
-    assert_eq!((&journal["items"], &journal["taxes"]), (&found, &taxes));
+    let mut booked = found.clone();
+    booked.as_array_mut().unwrap().iter_mut().for_each(|it| it["bookedAt"] = it["issuedAt"].clone());
+    assert_eq!((&journal["items"], &journal["taxes"]), (&booked, &taxes));
     assert_eq!(fixture.read("/ledger").await["taxes"], taxes);
     assert_eq!(fixture.read("/receipts?to=2026-10-31").await["items"], json!([]));
     let csv = fixture.staff("GET", "/receipts?format=csv", Value::Null).await.body;

@@ -18,7 +18,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         let orders = vec![OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() }];
         let found = Some(CodeUse { state, has_place: true, position, has_hold: true, is_on_waitlist: true, orders });
         let wrong: &[_] =
-            if number == 0 { &[("sharedCode", "shared-code"), ("maxOrders", "shared-orders")] } else { &[] };
+            if number == 2 { &[("sharedCode", "shared-code"), ("maxOrders", "shared-orders")] } else { &[] };
         let forms = form_state(&[("code", "7Q2M-X9AB-CDEF"), ("sharedCode", "NEWSLETTER")], wrong, Some(done));
         let view = AccessCodesPage {
             show: show(),

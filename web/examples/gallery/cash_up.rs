@@ -73,7 +73,9 @@ fn add_orders(samples: &mut Vec<Sample>) {
     sale.entries = vec![entry("sale", "complimentary", 2, 0), entry("void", "complimentary", -2, 0)];
     sale.reason = "Press".to_owned();
     let unpaid = find_name(samples, |it: &OrganiserOrder| !it.payee.is_empty());
-    copy_sample(samples, &unpaid, "office-order-pro-forma").view::<OrganiserOrder>().sale.shows_pro_forma = true;
+    let printed = copy_sample(samples, &unpaid, "office-order-pro-forma").view::<OrganiserOrder>();
+    printed.sale.shows_pro_forma = true;
+    printed.finances.as_mut().expect("the sample awaits a transfer").forms.wrong.clear();
 
     let found = copy_sample(samples, "office-orders", "office-orders-counter").view::<FoundOrders>();
     found.rows[0].name = None;

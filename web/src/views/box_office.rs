@@ -4,7 +4,7 @@ mod timeline;
 
 use super::{
     AuditEntryRow, BankDetail, CashUpRow, FormField, HoldItem, Moment, Money, OrderFinances, OrderReceiptsView,
-    PageView, PagerView, PassRow, PricedItems, ShortLink, Show, SubmittedField, TypeCount,
+    OrderStatusView, PageView, PagerView, PassRow, PricedItems, ShortLink, Show, SubmittedField, TypeCount,
 };
 use minijinja::{Value, value::Serde};
 use serde::Serialize;
@@ -192,25 +192,6 @@ pub struct FoundOrder {
     pub total: Money,
     pub number: String,
     pub payment_method: Option<String>,
-}
-
-/// The state of an order, as the box office shows it.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum OrderStatusView {
-    /// Awaiting payment.
-    #[default]
-    ToPay,
-    Paid,
-    /// Paid and partially refunded.
-    PartBack,
-    /// A full refund is in progress.
-    Refunding,
-    Refunded,
-    /// Cancelled.
-    Canceled,
-    /// Not paid in time.
-    Expired,
 }
 
 /// The result for one order in a bulk refund.

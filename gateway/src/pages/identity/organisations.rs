@@ -3,7 +3,6 @@
 use super::shared::{
     PageResult, form_with_confirmation, form_with_error, form_with_values, to_invitation_error, unknown_action,
 };
-use crate::common::validation::check_name;
 use crate::http::extract::Query;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
@@ -61,10 +60,10 @@ pub(crate) async fn change(caller: Caller, mut visit: Visit, form: Form) -> Page
         }
         Err(problem) => problem,
     };
+    let is_taken = with_retry(|| app.organisations.list_organisations()).await?.iter().any(|it| it.name == name);
     let (field, why) = match problem.code() {
         Code::AlreadyExists if what != "invite" => ("name", "exists"),
-        // A name that is valid by itself is refused only if another organisation has it.
-        Code::OutOfBounds if what == "rename" && check_name("name", name).is_ok() => ("name", "exists"),
+        Code::OutOfBounds if what == "rename" && is_taken => ("name", "exists"),
         _ => to_invitation_error(problem)?,
     };
     // The field `name` belongs to the form that creates an organisation, and to no row's form.

@@ -143,7 +143,7 @@ async fn line_left_unassigned_keeps_its_warning() {
     let mut staff =
         preview(&shop, &format!("{HEAD}20.11.2026;Ann;{reference};50\n20.11.2026;Ann;{reference};-50\n")).await;
     staff.submit(PAGE, &[("action", "book")]).await;
-    assert_text(staff.submit("/organiser/money/lines", &[]).await, "reverses this transfer");
+    assert_text(staff.submit("/organiser/money/lines", &[]).await, "seems to take this transfer back");
 }
 
 #[tokio::test(start_paused = true)]

@@ -65,7 +65,7 @@ async fn basket_checkout_ticket_and_email_name_a_restricted_view() {
     assert!(!text_of(page, "id=\"pass-2\"", "</div>").contains("Restricted view"));
 
     let [email] = fixture.expect_emails().await;
-    assert_contains_all(&email.text, &["seat 1 (Restricted view)"]);
+    assert_contains_all(&email.text, &["seat\u{a0}1 (Restricted view)"]);
     assert_eq!(email.text.matches("Restricted view").count(), 1);
     assert_eq!(email.html.matches("Restricted view").count(), 1);
     // The document's outline names each page as its ticket does, in UTF-16.

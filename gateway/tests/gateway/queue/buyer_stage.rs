@@ -144,7 +144,7 @@ async fn device_keeps_its_own_order_beside_a_shared_place() {
     buy(&mut it.phone, &it.path).await;
     let shared = it.phone.path.clone();
     for order in [own, shared] {
-        assert!(it.phone.open("/tickets").await.contains(&order), "{}", it.phone.page.html);
+        assert!(it.phone.open("/tickets").await.contains(&order["/orders/".len()..]), "{}", it.phone.page.html);
         it.phone.open(&order).await.expect(200, "paid");
     }
 }
@@ -178,6 +178,6 @@ async fn signing_out_takes_a_shared_place_and_its_tickets_off_the_device() {
     let mut it = TwoDevices::called(&world).await;
     it.claim_on_phone().await;
     buy(&mut it.phone, &it.path).await;
-    it.phone.send_once("POST", "/organiser/sign-out", "key=1".to_owned()).await;
+    it.phone.send_once("POST", "/account", "key=1&do=sign-out".to_owned()).await;
     assert!(it.phone.open("/tickets").await.contains("No tickets yet"), "{}", it.phone.page.html);
 }

@@ -412,8 +412,10 @@ async fn refund_is_reported_on_its_own_day() {
     }
     let sales = format!("/showtimes/{id}/sales");
     let days = json!([
-        {"day": "2026-11-20", "gross": eur(10_000), "returned": eur(0), "net": eur(10_000)},
-        {"day": "2026-11-22", "gross": eur(0), "returned": eur(5_350), "net": eur(-5_350)},
+        {"day": "2026-11-20", "gross": eur(10_000), "returned": eur(0), "net": eur(10_000),
+            "refunded": eur(0), "chargebacks": eur(0), "shortfall": eur(0)},
+        {"day": "2026-11-22", "gross": eur(0), "returned": eur(5_350), "net": eur(-5_350),
+            "refunded": eur(5_350), "chargebacks": eur(0), "shortfall": eur(0)},
     ]);
     assert_eq!(world.get(&sales).token(&token).send().await.json()["days"], days);
     let file = world.get(&format!("{sales}?format=csv")).token(&token).header("accept-language", "de").send().await;
