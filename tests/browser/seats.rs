@@ -157,3 +157,17 @@ fn enter_chooses_a_seat_and_a_small_phone_shows_the_whole_basket_bar() {
         return links.every((link) => link.top < name.bottom && link.right <= innerWidth)";
     assert_eq!(window.run(is_one_line), json!(true));
 }
+
+#[test]
+fn best_seats_keep_to_the_chosen_price() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    let window = driver.window(LAPTOP.0, LAPTOP.1);
+    window.open(&sale_url(&cluster, &showtime));
+    window.wait_for(".map canvas[width]");
+    window.click(".chip:last-child");
+    let chosen = window.run("return document.querySelector('.chip:last-child input').value");
+    assert_eq!(window.run("return new FormData(document.querySelector('#seats')).get('category')"), chosen);
+}

@@ -392,6 +392,9 @@ function pressFloor(name) {
 document.addEventListener("change", (event) => {
   const chip = event.target;
   if (!(chip instanceof HTMLInputElement) || chip.name !== "price") return;
+  // The search for the best seats keeps to the chosen price too.
+  const wish = one("#best-category");
+  if (wish instanceof HTMLSelectElement) wish.value = chip.value;
   const category = venue?.categories.indexOf(chip.value) ?? -1;
   map?.light(category < 0 ? null : new Set([category]));
   list.only = category;

@@ -291,6 +291,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         buyer,
         reason: Some("date"),
         has_manual_transfer: true,
+        excess: Some(euros(29)),
         ..loaded.rows[2].clone()
     }];
     let asked =

@@ -26,6 +26,8 @@ pub struct StatementRow {
     pub reason: Option<&'static str>,
     /// Whether the order to confirm has a manual transfer of the same amount.
     pub has_manual_transfer: bool,
+    /// How much more the suggested share is than the order awaits.
+    pub excess: Option<Money>,
     /// The orders that the line references.
     pub orders: Vec<OrderLink>,
     /// The proposed amount for the row's order, while staff confirm it.

@@ -199,6 +199,7 @@ statement-reversed = { $count ->
 statement-not-reversed = Die Überweisungen dieser Bestellungen ließen sich nicht stornieren, etwa weil das Geld schon erstattet wurde:
 statement-paid-from = Bezahlt vom Konto:
 statement-empty = Dieser Kontoauszug enthält keine Zahlungseingänge.
+statement-excess = Das sind { $amount } mehr, als für die Bestellung offen ist. Wir kündigen dem Kunden die Erstattung an. Soll der Rest offen bleiben, verringern Sie den Betrag.
 statement-rest = Von dieser Überweisung über { $whole } sind { $amount } noch nicht zugeordnet.
 statement-why-manual = Für diese Bestellung wurde bereits eine Überweisung über diesen Betrag von Hand erfasst. Bestätigen Sie nur, wenn dies eine zusätzliche Zahlung ist. Andernfalls verwerfen Sie sie unter „Nicht zugeordnete Zahlungseingänge“.
 statement-why-currency-listed = Die Datei nannte keine Währung, und die Bestellung lautet nicht auf Ihre Standardwährung. Verwerfen Sie diesen Zahlungseingang und importieren Sie die Datei erneut mit der richtigen Währung.

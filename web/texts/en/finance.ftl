@@ -199,6 +199,7 @@ statement-reversed = { $count ->
 statement-not-reversed = We couldn’t reverse the transfers for these orders. They may already have been refunded:
 statement-paid-from = Paid from:
 statement-empty = This statement has no incoming payments.
+statement-excess = This is { $amount } more than the order awaits. We’ll tell the customer that you’ll refund it. To keep it unmatched, lower the amount.
 statement-rest = { $amount } of this transfer of { $whole } hasn’t been matched yet.
 statement-why-manual = This order already has a transfer of this amount that was recorded by hand. Confirm only if this is an additional payment. Otherwise, dismiss it under “Unmatched credits”.
 statement-why-currency-listed = The file had no currency, and the order isn’t in your default currency. Dismiss this credit, and import the file again with the right currency.

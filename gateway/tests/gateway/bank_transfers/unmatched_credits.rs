@@ -380,3 +380,12 @@ async fn credit_that_a_later_statement_pays_back_gets_a_warning() {
     assert_eq!(first(&shop).await["reason"], "reversed");
     assert_text(signed_in(&shop.world, ORGANISATION).await.open(LIST).await, "seems to take this transfer back");
 }
+
+#[tokio::test(start_paused = true)]
+async fn match_names_an_overpayment_before_it_is_confirmed() {
+    let (shop, [(ann, _), _]) = shop().await;
+    import(&shop, "", &unknown(79)).await;
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    staff.open(LIST).await;
+    assert_text(staff.submit(MATCH, &[("order-0", &ann.id)]).await, "€29 more than the order awaits");
+}

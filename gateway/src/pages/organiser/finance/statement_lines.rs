@@ -127,7 +127,10 @@ async fn look_up(
         if line.assumed && here.order.total.currency != line.amount.currency {
             return Err(no_such_order().into());
         }
-        let share = if at + 1 == orders.len() { rest } else { outstanding_amount(&here.order).min(rest) };
+        let awaited = outstanding_amount(&here.order);
+        let share = if at + 1 == orders.len() { rest } else { awaited.min(rest) };
+        let is_excessive = share > awaited && here.order.total.currency == line.amount.currency;
+        let excess = is_excessive.then(|| money(Money { amount: share - awaited, ..line.amount }));
         rest -= share;
         let name = here.name.unwrap_or_else(|| contact_email(&here.order).to_owned());
         let buyer = Some(MatchedBuyer {
@@ -138,7 +141,10 @@ async fn look_up(
         let amount = Money { amount: share, ..line.amount };
         let has_manual_transfer = with_retry(|| app.bank_transfers.has_manual_transfer(order, amount)).await?;
         let reason = line.review.map(|it| it.as_str());
-        rows.push((StatementRow { buyer, reason, has_manual_transfer, ..line.row("check", Some(order)) }, share));
+        rows.push((
+            StatementRow { buyer, reason, has_manual_transfer, excess, ..line.row("check", Some(order)) },
+            share,
+        ));
     }
     for (row, share) in rows {
         let share = format_amount(share, minor_digits(&line.amount.currency.to_string()));
