@@ -38,7 +38,8 @@ impl Model {
         let mut taken = amount.amount;
         let is_backdated = entry.moved_at.is_some_and(|at| at < entry.begun_at);
         let is_tender = [BY_CASH, BY_TERMINAL].contains(&entry.payment_method.as_str());
-        let is_correction = entry.payment_method == BY_TRANSFER && !is_recall || is_tender && is_backdated;
+        let is_correction = Rules::at(self.level).dates_movements
+            && (entry.payment_method == BY_TRANSFER && !is_recall || is_tender && is_backdated);
         if !is_refund {
             if let Some(open) = self.submitted_refund(args.order) {
                 return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
@@ -100,7 +101,11 @@ impl Model {
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
 
+    /// The earliest time at which the order's sale can count.
     pub(super) fn last_payment_at(&self, order: OrderId) -> Timestamp {
+        if !Rules::at(self.level).dates_movements {
+            return Timestamp(0);
+        }
         let all = self.payment_history.get(&order).into_iter().flat_map(|it| &it.transactions);
         let paid = all.filter(|it| (it.kind, it.state) == (TransactionKind::Payment, TransactionState::Done));
         paid.filter_map(|it| it.moved_at).max().unwrap_or(Timestamp(0))
