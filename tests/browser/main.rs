@@ -80,13 +80,17 @@ fn choose_on_map(window: &Window<'_>, count: usize) {
 
 /// Pays at the checkout and waits for the tickets.
 fn pay(window: &Window<'_>, tickets: usize) {
+    submit_checkout(window);
+    wait_for_tickets(window, tickets);
+}
+
+fn submit_checkout(window: &Window<'_>) {
     window.wait_for("form[action$='/order']");
     axe::check(window, "checkout");
     window.fill_in("#name", "Ann Byrne");
     window.fill_in("#email", "buyer@example.org");
     window.click(TEST_CARD);
     window.click("form[action$='/order'] button.main");
-    wait_for_tickets(window, tickets);
 }
 
 fn wait_for_tickets(window: &Window<'_>, tickets: usize) {

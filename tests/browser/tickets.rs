@@ -2,7 +2,7 @@
 
 use crate::driver::Driver;
 use crate::support::{Cluster, eventually, run_serially};
-use crate::{DESKTOP, HOLD_TIMER, PHONE, axe, pay, sale_url, wait_for_tickets};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, axe, sale_url, submit_checkout, wait_for_tickets};
 use serde_json::json;
 use std::io::{Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
@@ -50,7 +50,7 @@ fn buy(driver: &Driver, cluster: &Cluster, showtime: &str) -> String {
     laptop.click("#best .row button.button");
     laptop.wait_for(HOLD_TIMER);
     laptop.click(".basket button[form=seats]");
-    pay(&laptop, 2);
+    submit_checkout(&laptop);
     laptop.wait_for("#link a[href*='/t/']")
 }
 
