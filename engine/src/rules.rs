@@ -210,7 +210,8 @@ pub struct Rules {
     pub ties_keys_to_members: bool,
     /// An audit entry about an API key says whether the key is a scanner's.
     pub audits_scanners: bool,
-    /// Replacing a sale ends its waitlist at once. Without this rule, it stays for ever if the queue has called nobody.
+    /// Replacing a sale, or cancelling a closed one, ends its waitlist at once. Without this rule, it stays for ever if the
+    /// queue has called nobody.
     pub ends_replaced_waitlists: bool,
     /// A place without a chosen ticket type gets the current tier. Without this rule it has the full price.
     pub applies_tiers: bool,

@@ -43,11 +43,15 @@ impl Model {
             let reported = Cancellation { at: now, reason: args.reason.clone() };
             self.show_mut(id).cancellation =
                 Some(ModelCancellation { details: reported, remaining_orders: left, step_at: now });
-            if self.shows[&id].state != QueueState::Closed {
+            let was_closed = self.shows[&id].state == QueueState::Closed;
+            if !was_closed {
                 self.close(id);
             }
             self.begin_waitlist_notice(id);
             self.emit_for(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
+            if was_closed && self.level >= 7 {
+                self.end_waiting(id);
+            }
         }
         Ok(Outcome::Done)
     }

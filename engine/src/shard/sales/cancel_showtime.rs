@@ -44,11 +44,16 @@ impl Shard {
         }
 
         let cancellation = Cancellation { at: now, reason: args.reason.clone() };
+        let was_closed = self.showtimes[&id].queue.head.state == crate::QueueState::Closed;
         let left = self.showtimes[&id].orders.len() as u64;
         self.schedule_refund_batch(id, CancellationProgress { cancellation, left, step_at: now });
         self.close_queue(&CloseQueue { showtime: id }, events)?;
         self.begin_waitlist_notice(id);
         events.push(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
+        if was_closed && self.state.rules().ends_replaced_waitlists {
+            self.expire_waiting_entries(id, events);
+            self.schedule_step(id);
+        }
         Ok(Outcome::Done)
     }
 

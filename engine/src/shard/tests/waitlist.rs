@@ -434,3 +434,15 @@ fn replaced_sale_ends_its_waitlist_although_it_has_called_nobody() {
         2s org show events                                          => showtimes.created queue.opened waitlist.joined queue.closed waitlist.expired
     "#]]);
 }
+
+#[test]
+fn cancelling_a_closed_sale_ends_its_waitlist_although_it_has_called_nobody() {
+    check(expect![[r#"
+        0s org sale passthrough waitlist=yes perhold=20 perbuyer=20 => created 1
+        0s org start 100s v1                                        => done
+        1s fay waitlist 19                                          => w1 with 0 ahead
+        2s org close                                                => done
+        3s org calloff Storm                                        => done
+        3s org show events                                          => showtimes.created queue.opened waitlist.joined queue.closed showtimes.canceled waitlist.expired
+    "#]]);
+}
