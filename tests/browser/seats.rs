@@ -167,7 +167,19 @@ fn best_seats_keep_to_the_chosen_price() {
     let window = driver.window(LAPTOP.0, LAPTOP.1);
     window.open(&sale_url(&cluster, &showtime));
     window.wait_for(".map canvas[width]");
-    window.click(".chip:last-child");
-    let chosen = window.run("return document.querySelector('.chip:last-child input').value");
-    assert_eq!(window.run("return new FormData(document.querySelector('#seats')).get('category')"), chosen);
+    let searched = "return new FormData(document.querySelector('#seats')).get('category')";
+    let checked = "return document.querySelector('.chips input:checked').value";
+    window.click(".chip:has([value=Premium])");
+    assert_eq!(window.run(searched), "Premium");
+
+    window.open("about:blank");
+    window.run("history.back()");
+    window.wait_for(".map canvas[width]");
+    eventually("the search follows the restored chip", || (window.run(searched) == window.run(checked)).then_some(()));
+
+    window.run(
+        "const wish = document.querySelector('#best-category'); wish.value = '';
+        wish.dispatchEvent(new Event('change', {bubbles: true}))",
+    );
+    assert_eq!(window.run(checked), "");
 }

@@ -270,6 +270,9 @@ form.onPage = (page) => {
   priceList.readPage();
   venue?.open(openedOn(page));
   list.adopt(venue);
+  // Going back restores the chip without an event.
+  const restored = one(".chips input:checked")?.getAttribute("value");
+  if (restored) choosePrice(restored);
   show();
   map?.refresh(null);
   // The map stays on a standing area while the buyer adds a place there.
@@ -389,16 +392,31 @@ function pressFloor(name) {
   for (const button of all("[data-floor]", mapElement)) button.setAttribute("aria-pressed", String(button.dataset.floor === name));
 }
 
-document.addEventListener("change", (event) => {
-  const chip = event.target;
-  if (!(chip instanceof HTMLInputElement) || chip.name !== "price") return;
-  // The search for the best seats keeps to the chosen price too.
+/** Limits the map, the list and the search for the best seats to one price band. @param {string} name empty for all */
+function choosePrice(name) {
+  for (const chip of all(".chips input")) if (chip instanceof HTMLInputElement) chip.checked = chip.value === name;
   const wish = one("#best-category");
-  if (wish instanceof HTMLSelectElement) wish.value = chip.value;
-  const category = venue?.categories.indexOf(chip.value) ?? -1;
+  if (wish instanceof HTMLSelectElement) wish.value = name;
+  const category = venue?.categories.indexOf(name) ?? -1;
   map?.light(category < 0 ? null : new Set([category]));
   list.only = category;
   list.refresh(null);
+}
+
+/** The card of a standing area, if this price band has no seats. @param {string} name */
+function standingOnly(name) {
+  const category = venue?.categories.indexOf(name) ?? -1;
+  if (category < 0 || venue?.category.includes(category)) return null;
+  return one(`[data-area-band="${category}"]`)?.closest(".area");
+}
+
+document.addEventListener("change", ({ target: field }) => {
+  if (!(field instanceof HTMLInputElement || field instanceof HTMLSelectElement)) return;
+  if (field.name !== "price" && field.id !== "best-category") return;
+  // There are no seats to filter or to search, so the choice leads to the area.
+  const area = standingOnly(field.value);
+  choosePrice(area ? "" : field.value);
+  area?.scrollIntoView({ block: "center" });
 });
 
 let failures = 0;
