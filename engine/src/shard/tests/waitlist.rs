@@ -443,6 +443,6 @@ fn cancelling_a_closed_sale_ends_its_waitlist_although_it_has_called_nobody() {
         1s fay waitlist 19                                          => w1 with 0 ahead
         2s org close                                                => done
         3s org calloff Storm                                        => done
-        3s org show events                                          => showtimes.created queue.opened waitlist.joined queue.closed showtimes.canceled waitlist.expired
+        3s org show events                                          => showtimes.created queue.opened waitlist.joined queue.closed showtimes.canceled waitlist.news waitlist.expired
     "#]]);
 }
