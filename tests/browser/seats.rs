@@ -172,10 +172,13 @@ fn best_seats_keep_to_the_chosen_price() {
     window.click(".chip:has([value=Premium])");
     assert_eq!(window.run(searched), "Premium");
 
-    window.open("about:blank");
+    window.click("#best button[value=find]");
+    window.wait_for("#chosen li");
+    window.click(".basket button[value=keep]");
+    window.wait_for("form[action$='/order']");
     window.run("history.back()");
     window.wait_for(".map canvas[width]");
-    eventually("the search follows the restored chip", || (window.run(searched) == window.run(checked)).then_some(()));
+    eventually("the search follows the restored chip", || (window.run(searched) == "Premium").then_some(()));
 
     window.run(
         "const wish = document.querySelector('#best-category'); wish.value = '';

@@ -18,10 +18,12 @@ export class SeatForm {
     /** @type {(page: Document) => void} called when parts of this page have replaced ours */
     this.onPage = () => {};
     this.onOfferDropped = () => {};
+    this.onOfferDeclined = () => {};
     document.addEventListener("click", (event) => {
       if (!(event.target instanceof Element) || !event.target.closest("[data-decline]")) return;
       event.preventDefault();
       this.dropOffer();
+      this.onOfferDeclined();
       one("#best .button")?.focus();
     });
   }

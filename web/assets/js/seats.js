@@ -137,6 +137,8 @@ function reveal() {
   if (map.shown !== null) pressFloor(venue.name(seats[0]).section);
 }
 
+form.onOfferDeclined = reveal;
+
 basket.onChange = () => {
   if (priceList.hasHold !== Boolean(basket.hold)) priceList.setHold(Boolean(basket.hold));
   show();
@@ -270,9 +272,7 @@ form.onPage = (page) => {
   priceList.readPage();
   venue?.open(openedOn(page));
   list.adopt(venue);
-  // Going back restores the chip without an event.
-  const restored = one(".chips input:checked")?.getAttribute("value");
-  if (restored) choosePrice(restored);
+  restorePrice();
   show();
   map?.refresh(null);
   // The map stays on a standing area while the buyer adds a place there.
@@ -395,6 +395,9 @@ function pressFloor(name) {
 /** Limits the map, the list and the search for the best seats to one price band. @param {string} name empty for all */
 function choosePrice(name) {
   for (const chip of all(".chips input")) if (chip instanceof HTMLInputElement) chip.checked = chip.value === name;
+  const chip = one(".chips input:checked")?.closest("label");
+  const row = one(".chips");
+  if (chip && row) row.scrollLeft += chip.getBoundingClientRect().left - (row.clientWidth - chip.clientWidth) / 2;
   const wish = one("#best-category");
   if (wish instanceof HTMLSelectElement) wish.value = name;
   const category = venue?.categories.indexOf(name) ?? -1;
@@ -402,6 +405,14 @@ function choosePrice(name) {
   list.only = category;
   list.refresh(null);
 }
+
+/** Going back checks the earlier chip again without an event, before or after the venue has loaded. */
+function restorePrice() {
+  const name = one(".chips input:checked")?.getAttribute("value");
+  if (name) choosePrice(name);
+}
+
+addEventListener("pageshow", () => setTimeout(restorePrice));
 
 /** The card of a standing area, if this price band has no seats. @param {string} name */
 function standingOnly(name) {
