@@ -16,10 +16,13 @@ const STORAGE_LASTS_MS = 7 * 24 * 3600 * 1000;
 const FETCH_TIMEOUT_MS = 60_000;
 const RETRY_MS_MIN = 5000;
 const RETRY_MS_MAX = 60_000;
+/** Longer delays overflow a timer, which then fires at once. */
+const DELAY_MS_MAX = 2 ** 31 - 1;
 
 const isCopy = () => one("[data-offline]")?.hidden === false;
 const hasCodes = (/** @type {Document} */ page) => page.querySelector(".ticket .qr") !== null;
 const awaitsCodes = (/** @type {Document} */ page) => !hasCodes(page) && page.querySelector(".ticket:not(.gone)") !== null;
+const codesAt = (/** @type {Document} */ page) => page.querySelector("[data-codes-at]")?.getAttribute("data-codes-at");
 const parse = (/** @type {string} */ html) => new DOMParser().parseFromString(html, "text/html");
 const cachedPage = (/** @type {string} */ path) => caches.match(path, { cacheName: PREFIX + path });
 const fetchHtml = (/** @type {string} */ url) => fetch(url, { headers: { accept: "text/html" }, signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) });
@@ -124,7 +127,7 @@ async function showCurrentPage() {
   const main = page.querySelector("main#main");
   // A captive portal has answered.
   if (!main) return false;
-  if (!isCopy() && !isReplaced && awaitsCodes(page)) return true;
+  if (!isCopy() && !isReplaced && awaitsCodes(page) && codesAt(page) === codesAt(document)) return true;
   const { scrollLeft = 0 } = one(".wallet") ?? {};
   one("main")?.replaceWith(main);
   one(".wallet")?.scrollTo({ left: scrollLeft, behavior: "instant" });
@@ -134,7 +137,7 @@ async function showCurrentPage() {
   return true;
 }
 
-/** Updates a copy as soon as the server answers, and a page without its codes whenever the buyer returns to it. */
+/** Updates a copy as soon as the server answers, and a page without its codes when they are due or the buyer returns to it. */
 function keepCurrent() {
   let retryMs = RETRY_MS_MIN;
   let timer = 0;
@@ -145,13 +148,20 @@ function keepCurrent() {
     isFetching = true;
     const isAnswered = await showCurrentPage().catch(() => false);
     isFetching = false;
-    if (isAnswered) return;
-    timer = setTimeout(update, retryMs);
+    if (isAnswered) awaitCodes();
+    else timer = setTimeout(update, retryMs);
     retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
+  };
+  // All buyers' codes appear at one moment, so their requests are spread. A device whose clock is fast asks again.
+  const awaitCodes = () => {
+    const left = Date.parse(codesAt(document) ?? "") - Date.now();
+    const delay = left > 0 ? left + Math.random() * RETRY_MS_MAX : retryMs;
+    if (!Number.isNaN(left)) timer = setTimeout(update, Math.min(delay, DELAY_MS_MAX));
   };
   addEventListener("online", update);
   document.addEventListener("visibilitychange", update);
   if (isCopy()) update();
+  else awaitCodes();
 }
 
 /** Shares a link with the Web Share API, falling back to the clipboard. @param {HTMLElement} button */
