@@ -528,11 +528,13 @@ impl Cluster for GrpcCluster {
         let mut seeds = self.seeds();
         let place = seeds.iter().position(|seed| *seed == first).unwrap_or(0);
         seeds.rotate_left(place);
+        // A lagging replica would accept the watch and stay silent.
+        let applied_min = self.read_replica(group).index;
         let connector = self.connector.clone();
         let opened = async move {
             let mut reason = "no node is known".to_owned();
-            // Not every node hosts the group. Skip those that refuse without pausing: the caller backs off between
-            // attempts.
+            // Not every node has a current replica of the group. Skip those that refuse without pausing: the caller
+            // backs off between attempts.
             for seed in seeds {
                 let channel = match connector.channel(&seed) {
                     Ok(channel) => channel,
@@ -542,7 +544,7 @@ impl Cluster for GrpcCluster {
                     }
                 };
                 let mut client = AccessClient::new(channel).max_decoding_message_size(MESSAGE_LEN_MAX);
-                let request = v1::WatchRequest { group: group.0, from };
+                let request = v1::WatchRequest { group: group.0, from, applied_min };
                 match tokio::time::timeout(SESSION_TIMEOUT, client.watch(with_level(request))).await {
                     Ok(Ok(stream)) => {
                         return stream

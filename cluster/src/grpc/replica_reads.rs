@@ -13,7 +13,7 @@ use vestibule_proto::v1::failure::Kind;
 #[derive(Debug, Clone)]
 pub(crate) struct ReadReplica {
     pub(super) address: String,
-    index: u64,
+    pub(super) index: u64,
 }
 
 impl GrpcCluster {

@@ -133,8 +133,14 @@ impl Access for FakeNode {
     type WatchStream = BoxStream<'static, Result<v1::WatchItem, Status>>;
     type BackupStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
 
-    async fn watch(&self, _request: Request<v1::WatchRequest>) -> Result<Response<Self::WatchStream>, Status> {
-        Err(Status::unimplemented("not served by this stand-in"))
+    /// Sends no events, only the node's index as its oldest event.
+    async fn watch(&self, request: Request<v1::WatchRequest>) -> Result<Response<Self::WatchStream>, Status> {
+        let index = self.state().index;
+        if index < request.get_ref().applied_min {
+            return Err(Status::unavailable("the replica is behind"));
+        }
+        let item = v1::WatchItem { body: Some(v1::watch_item::Body::Oldest(index)) };
+        Ok(Response::new(futures::stream::iter([Ok(item)]).boxed()))
     }
 
     async fn status(&self, _request: Request<v1::StatusRequest>) -> Result<Response<v1::StatusResponse>, Status> {
@@ -348,4 +354,19 @@ async fn query_fails_over_from_unresponsive_leader() {
     // The query must reach the second node well within its 2 s timeout.
     first.state().is_unresponsive = true;
     assert_eq!(organisations(&cluster, Consistency::Linearizable).await, Ok((0, 0)));
+}
+
+/// Regression test for simulator seed 906168: a gateway opened one watch after another on a replica that was behind.
+#[tokio::test]
+async fn watch_skips_a_replica_that_is_behind() {
+    let (_late, late_at) = FakeNode::start().await;
+    let (current, current_at) = FakeNode::start().await;
+    current.state().index = 9;
+    let cluster = GrpcCluster::new(vec![late_at, current_at], Arc::new(TcpConnector));
+    cluster.record_position(GroupId::DIRECTORY, Position { term: 1, index: 9 });
+    // Successive watches begin at different nodes.
+    for _ in 0..4 {
+        let first = cluster.watch(GroupId::DIRECTORY, 1).next().await;
+        assert!(matches!(first, Some(Err(WatchError::TooOld(9)))), "{first:?}");
+    }
 }

@@ -41,6 +41,8 @@ use vestibule_proto::v1::batch_access_server::BatchAccess;
 const EVENTS_MAX: usize = 512;
 /// How long the reader of a watch may block before it is disconnected.
 const READER_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long a new watch waits for this replica to reach the position that its reader has seen.
+const CATCH_UP_TIMEOUT: Duration = Duration::from_millis(200);
 /// How long preparing a backup of a group may take.
 const BACKUP_TIMEOUT: Duration = Duration::from_secs(30);
 /// The retry interval while another reader has pinned the checkpoint.
@@ -110,13 +112,19 @@ impl Access for AccessService {
             let group = self.groups.get(id)?;
             (group.state.clone(), group.removed())
         };
+        let index = request.applied_min;
+        let mut progress = state.watch();
+        let reached = progress.wait_for(|now| index == 0 || now.next_index > index);
+        if !tokio::time::timeout(CATCH_UP_TIMEOUT, reached).await.is_ok_and(|reached| reached.is_ok()) {
+            let reason = format!("entry {index} of {id} is not applied here: watch the group on another node");
+            return Err(Status::unavailable(reason));
+        }
         let (items, outbound) = mpsc::channel(4);
         let mut stop = self.stop.clone();
         let instruments = self.instruments.clone();
         let (end, ended) = oneshot::channel();
         tokio::spawn(async move {
             let _connected = connected;
-            let mut progress = state.watch();
             let mut next = request.from.max(1);
             loop {
                 let Progress { last_sequence, level, .. } = *progress.borrow_and_update();

@@ -42,7 +42,7 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
     runtime.block_on(async {
         let channel = TcpConnector.channel(&address).expect("an address");
         let client = AccessClient::new(channel);
-        let mut request = Request::new(v1::WatchRequest { group: GroupId::DIRECTORY.0, from: 1 });
+        let mut request = Request::new(v1::WatchRequest { group: GroupId::DIRECTORY.0, from: 1, applied_min: 0 });
         request.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
         let mut watch = client.clone().watch(request).await.expect("the watch starts").into_inner();
         let first = timeout(TIMEOUT, watch.message())

@@ -45,7 +45,7 @@ async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
     let endpoint = Endpoint::from_shared(format!("http://{}", world.addresses[&1])).expect("an address");
     let small = endpoint.initial_stream_window_size(64 << 10).initial_connection_window_size(64 << 10);
     let mut client = AccessClient::new(small.connect().await.expect("the client connects"));
-    let mut request = tonic::Request::new(v1::WatchRequest { group: GROUP.0, from: 1 });
+    let mut request = tonic::Request::new(v1::WatchRequest { group: GROUP.0, from: 1, applied_min: 0 });
     request.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
     let mut reader = client.watch(request).await.expect("the watch starts").into_inner();
     let mut read = events(reader.message().await.expect("events come").expect("the feed has no end"));
@@ -81,6 +81,21 @@ async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn replica_behind_its_reader_refuses_the_watch() {
+    let world = TestCluster::with_nodes(1).await;
+    assert!(create_organisation(&*world.client(), 1).await.result.is_ok());
+    let applied = world.nodes[&1].node.state(GROUP).expect("the node hosts the directory").progress().next_index - 1;
+    let endpoint = Endpoint::from_shared(format!("http://{}", world.addresses[&1])).expect("an address");
+    let mut client = AccessClient::new(endpoint.connect().await.expect("the client connects"));
+    let request = |applied_min| wire::with_level(v1::WatchRequest { group: GROUP.0, from: 1, applied_min });
+
+    client.watch(request(applied)).await.expect("the replica is current");
+    let status = client.watch(request(applied + 1_000_000)).await.expect_err("the replica is behind");
+    assert_eq!(status.code(), Code::Unavailable, "{status}");
+    world.stop_all().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn replica_removal_ends_watch_and_frees_replica() {
     let mut world = TestCluster::with_nodes(3).await;
     let mut readers = Vec::new();
@@ -89,7 +104,7 @@ async fn replica_removal_ends_watch_and_frees_replica() {
             let state = eventually("every node has every group", || async { running.node.state(group) }).await;
             let endpoint = Endpoint::from_shared(format!("http://{}", world.addresses[id])).expect("an address");
             let mut client = AccessClient::new(endpoint.connect().await.expect("the client connects"));
-            let watch = client.watch(wire::with_level(v1::WatchRequest { group: group.0, from: 1 }));
+            let watch = client.watch(wire::with_level(v1::WatchRequest { group: group.0, from: 1, applied_min: 0 }));
             readers.push((*id, group, Arc::downgrade(&state), watch.await.expect("the watch starts").into_inner()));
         }
     }
