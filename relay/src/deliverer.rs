@@ -42,6 +42,11 @@ pub trait Deliverer: Send + Sync + 'static {
         Box::pin(async { Ok(()) })
     }
 
+    /// Does the deliverer's own periodic work. The relay calls it once, and drops the future when it stops.
+    fn run_background_work(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async {})
+    }
+
     /// Whether later messages pass one that has failed for good. That message then moves to a dead-letter lane whose
     /// `receiver` has the highest bit set, so the deliverer must neither set nor depend on that bit.
     fn skips_abandoned(&self) -> bool {

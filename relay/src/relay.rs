@@ -5,7 +5,7 @@ use crate::context::{Context, RETRY_DELAY};
 use crate::deliverer::Deliverer;
 use crate::metrics::Metrics;
 use crate::start_times::sync_start_times;
-use futures::future::{BoxFuture, join_all};
+use futures::future::{BoxFuture, join, join_all};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
@@ -78,11 +78,12 @@ impl Relay {
     /// Boxed so that the future is compiled in this crate. An `async fn` is compiled in the crate that awaits it.
     fn work<'a>(&'a self, consumers: &'a mut JoinSet<()>) -> BoxFuture<'a, ()> {
         Box::pin(async move {
+            let background_work = self.deliverers.iter().map(|deliverer| deliverer.run_background_work());
             tokio::select! {
                 biased;
                 () = self.find_groups(consumers) => {}
                 () = sync_start_times(Arc::clone(&self.context)) => {}
-                () = self.publish_settings() => {}
+                _ = join(self.publish_settings(), join_all(background_work)) => {}
             }
         })
     }

@@ -122,7 +122,7 @@ impl Settings {
             .transpose()
             .map_err(invalid_setting("[mail]"))?;
         let limits = match &self.mail {
-            Some(mail) => mail.flow.limits(4 * mail.settings.connections).map_err(invalid_setting("[mail]"))?,
+            Some(mail) => mail.flow.mail_limits(4 * mail.settings.connections).map_err(invalid_setting("[mail]"))?,
             None => Limits::of_connections(DEFAULT_CONNECTIONS),
         };
         let transport =
@@ -200,7 +200,7 @@ mod tests {
     fn flow_control_keys_are_read_from_a_destination_table() {
         let limits = |keys: &str| {
             let settings = Settings::read(&format!("[mail]\nhost = 'a'\n{keys}\nfrom = 'a@b.example'"));
-            settings.map_err(|error| error.to_string())?.mail.unwrap().flow.limits(16)
+            settings.map_err(|error| error.to_string())?.mail.unwrap().flow.mail_limits(16)
         };
         let wanted =
             Limits { per_second: Some(14), per_minute: Some(30), is_shared: true, ..Limits::of_connections(3) };
@@ -209,6 +209,17 @@ mod tests {
         assert_eq!(limits("per_second = 0").unwrap_err(), "per_second: must be between 1 and 100000");
         assert_eq!(limits("per_second = 'x'").unwrap_err(), "line 3: expected u32");
         assert_eq!(limits("events = ['*']").unwrap_err(), "events: applies only to brokers");
+    }
+
+    #[test]
+    fn only_mail_has_a_daily_limit() {
+        let flow = |keys: &str| {
+            Settings::read(&format!("[mail]\nhost = 'a'\n{keys}\nfrom = 'a@b.example'")).unwrap().mail.unwrap().flow
+        };
+        let wanted = Limits { per_day: Some(10_000), ..Limits::of_connections(16) };
+        assert_eq!(flow("per_day = 10000").mail_limits(16), Ok(wanted));
+        assert_eq!(flow("per_day = 1").mail_limits(16).unwrap_err(), "per_day: must be at least 10");
+        assert_eq!(flow("per_day = 10000").limits(16).unwrap_err(), "per_day: applies only to [mail]");
     }
 
     #[test]

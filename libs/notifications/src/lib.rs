@@ -77,8 +77,12 @@ pub use webhook_flow::WebhookFlow;
 pub mod sinks {
     /// Emails about tickets, transfers and refunds, and emails to organisations.
     pub const MAIL: &str = "mail";
-    /// Emails about rescheduling and cancellation, reminders, and organiser messages.
+    /// Emails with entry codes, and about rescheduling and cancellation.
     pub const MAIL_NEWS: &str = "mail:news";
+    /// Bulk email: reminders, organiser messages and waitlist notices.
+    pub const MAIL_BULK: &str = "mail:bulk";
+    /// Bulk email to a ballot's entrants.
+    pub const MAIL_BALLOTS: &str = "mail:ballots";
     /// "Your turn" queue notifications and waitlist offers by email.
     pub const MAIL_TURNS: &str = "mail:turns";
     /// Account emails and team invitations.
@@ -92,6 +96,6 @@ pub mod sinks {
 
     /// Whether a sink's messages go to people, who cannot discard duplicates as a program can.
     pub fn reaches_people(sink: &str) -> bool {
-        [MAIL, MAIL_NEWS, MAIL_TURNS, MAIL_ACCOUNTS, SMS, PUSH].contains(&sink)
+        [MAIL, MAIL_NEWS, MAIL_BULK, MAIL_BALLOTS, MAIL_TURNS, MAIL_ACCOUNTS, SMS, PUSH].contains(&sink)
     }
 }

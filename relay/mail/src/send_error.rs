@@ -43,9 +43,12 @@ const SENDER_KEYWORDS: &[&str] = &[
     "rate limit",
     "too many",
     "submissionquota",
+    "your account",
     // Microsoft 365 uses this for failures of the mailbox that submits the email.
     "storedrv",
 ];
+/// Substrings indicating that the sender has used up a quota, unless the reply names the recipient.
+const QUOTA_KEYWORDS: &[&str] = &["daily", "per day", "hourly", "per hour", "message quota", "credits"];
 /// Substrings that indicate a policy rejection. It is attributed to the sender if the server has not received the
 /// message yet, and otherwise to the content.
 const POLICY_KEYWORDS: &[&str] =
@@ -110,6 +113,10 @@ impl Unsent {
             Some(550..) if is_about_rate && reply.names_recipient() => FailureScope::Message,
             _ if is_about_rate => FailureScope::Rate,
             None | Some(421 | 454 | 530 | 535) => FailureScope::Server,
+            // A server may relay to some domains and not to others.
+            Some(500..) if reply.blames_sender() && !reply.names_recipient() && !reply.mentions(&["relay"]) => {
+                FailureScope::Server
+            }
             Some(450) if !status.starts_with("4.") => FailureScope::Message,
             Some(_) => FailureScope::Unknown,
         }
@@ -156,6 +163,10 @@ impl Reply<'_> {
             || has_address && !self.mentions(&["sender", "sending", "client host"])
     }
 
+    fn blames_sender(&self) -> bool {
+        self.mentions(SENDER_KEYWORDS) || self.mentions(QUOTA_KEYWORDS) && !self.names_recipient()
+    }
+
     fn blames_recipient(&self) -> bool {
         match self.status() {
             _ if self.code < 500 => false,
@@ -163,12 +174,12 @@ impl Reply<'_> {
             Some((1, 1..=3 | 10)) => true,
             // These two are about the sender's address.
             Some((1, 7 | 8)) => false,
-            Some((1 | 2, _)) => !self.mentions(SENDER_KEYWORDS),
+            Some((1 | 2, _)) => !self.blames_sender(),
             // Microsoft 365 answers this for an address that does not exist.
             Some((4, 1)) => self.mentions(&["recipient address rejected"]),
             None | Some((0 | 5, 0)) => {
                 matches!(self.code, 501 | 550 | 551 | 553 | 556)
-                    && !self.mentions(SENDER_KEYWORDS)
+                    && !self.blames_sender()
                     && !self.mentions(POLICY_KEYWORDS)
             }
             Some(_) => false,
@@ -180,8 +191,9 @@ impl Reply<'_> {
             (..550, _) | (_, Some((1, 7 | 8) | (7, 8 | 20..=27))) => false,
             // A full mailbox at this stage is usually the sender's own.
             (_, Some((2, 2))) => false,
-            (552, _) | (_, Some((3, 4) | (2, 3 | 270))) => true,
-            _ => !self.mentions(SENDER_KEYWORDS),
+            (_, Some((3, 4) | (2, 3 | 270))) => true,
+            (552, _) => !self.mentions(QUOTA_KEYWORDS),
+            _ => !self.blames_sender(),
         }
     }
 
@@ -228,6 +240,11 @@ mod tests {
             ("550 5.2.1 The user is receiving too many messages", FailureScope::Message),
             ("450 4.7.1 <t@venue.example>: Sender address rejected: too many messages", FailureScope::Rate),
             ("554 5.7.1 <a@b.example>: Relay access denied", FailureScope::Unknown),
+            ("554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", FailureScope::Server),
+            ("554 Message rejected: Email address is not verified.", FailureScope::Server),
+            ("550 5.4.5 Daily user sending limit exceeded.", FailureScope::Server),
+            ("550 5.7.233 Your tenant exceeded its daily limit", FailureScope::Server),
+            ("550 5.7.1 Relaying denied", FailureScope::Unknown),
             ("452 4.3.1 No room", FailureScope::Unknown),
         ] {
             assert_eq!(Unsent::later(why).scope(), scope, "{why}");
@@ -251,6 +268,8 @@ mod tests {
             ("553 sorry, that domain isn't in my list of allowed rcpthosts", false),
             ("550 Administrative prohibition", false),
             ("530 Authentication required", false),
+            ("550 5.1.90 You've reached your daily limit for message recipients", false),
+            ("550 Message quota exceeded", false),
         ] {
             assert_eq!(reply(line).blames_recipient(), is_bounce, "{line}");
         }
@@ -264,6 +283,9 @@ mod tests {
             ("451 4.3.0 Queue file write error", false),
             ("554 Message rejected: Email address is not verified.", false),
             ("550 5.4.5 Daily user sending limit exceeded.", false),
+            ("554 Daily limit reached", false),
+            ("552 Message quota exceeded", false),
+            ("552 Too much mail data", true),
             ("550 5.7.26 This mail is not accepted", false),
             ("554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException", false),
             ("554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException; Failed to process message", false),

@@ -1,11 +1,23 @@
 //! Routes a ballot's emails, and finds the entrant that a message is for. A lane's key is the number of the entry.
 
+use crate::deliverer::Failure;
 use vestibule_engine::{Event, EventRecord, Lane, TicketId, TicketNumber};
+use vestibule_notifications::{Composer, Email};
 
-/// The lanes of the entrants whom the event tells that their ballot is over.
-pub(super) fn route_end(record: &EventRecord) -> Option<Vec<(Lane, u64)>> {
-    let Event::BallotEnded { from, to } = record.event else { return None };
-    Some((from.0..=to.0).map(|key| (Lane { receiver: 0, showtime: record.showtime, key }, key)).collect())
+/// The lanes of the entrants to whom an event's bulk emails go.
+pub(super) fn route(record: &EventRecord) -> Vec<(Lane, u64)> {
+    let Event::BallotEnded { from, to } = record.event else { return Vec::new() };
+    (from.0..=to.0).map(|key| (Lane { receiver: 0, showtime: record.showtime, key }, key)).collect()
+}
+
+/// Composes the email for a lane created by [`route`].
+pub(super) async fn compose(composer: &Composer, lane: Lane, record: &EventRecord) -> Result<Option<Email>, Failure> {
+    let Some(ticket) = ticket_of(lane) else { return Ok(None) };
+    let Some(entry) = composer.cluster().ballot_entry(ticket).await? else { return Ok(None) };
+    Ok(match record.event {
+        Event::BallotEnded { .. } => composer.ballot_end(&entry).await?,
+        _ => None,
+    })
 }
 
 /// The ticket whose owner a message invites, if its queue is a ballot.
@@ -14,6 +26,6 @@ pub(super) fn invited_ticket(lane: Lane, event: &Event) -> Option<TicketId> {
     if matches!(event, Event::QueueAdmitted { .. } | Event::ClaimsExtended { .. }) { ticket_of(lane) } else { None }
 }
 
-pub(super) fn ticket_of(lane: Lane) -> Option<TicketId> {
+fn ticket_of(lane: Lane) -> Option<TicketId> {
     Some(TicketId { showtime: lane.showtime?, number: TicketNumber(lane.key) })
 }

@@ -1,10 +1,10 @@
-//! Delivers email to buyers and organisations. There are four sinks with separate priorities, so that tickets and
-//! "your turn" emails never wait behind a bulk message or a burst of registrations.
+//! Delivers email to buyers and organisations, with one deliverer for each [`Stream`].
 
 use super::quota::Quota;
-use super::{ballots, pass_transfers, suppression, turns};
+use super::streams::Stream;
+use super::{ballots, daily_limit, pass_transfers, suppression, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
-use crate::flow::{Destination, Feedback, Limits, Priority};
+use crate::flow::{Destination, Feedback, Limits};
 use crate::order_of::order_of;
 use futures::future::BoxFuture;
 use std::sync::Arc;
@@ -14,8 +14,8 @@ use vestibule_engine::{
     OrderId, OrganisationId, OutboxMessage, RelayJob, ShardCommand, TicketId,
 };
 use vestibule_mail::{FailureScope, Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
-use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
-use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
+use vestibule_notifications::site_settings::{self, MAIL_PER_DAY, MAIL_PER_MINUTE};
+use vestibule_notifications::{ComposeError, Composer, Email, Mailbox};
 
 const RESENT_PER_HOUR: usize = 300;
 /// A per-organisation rate limit, because an organisation can invite any address.
@@ -28,17 +28,6 @@ pub enum EmailTransport {
     Server(Arc<Smtp>),
     /// An in-memory mailbox. Nothing is sent.
     Mailbox(Arc<Mailbox>),
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Stream {
-    /// Transactional email: tickets, refunds and test emails.
-    Orders,
-    /// Bulk email to all ticket holders.
-    Announcements,
-    Turns,
-    /// Links for accounts, and invitations.
-    Accounts,
 }
 
 pub(crate) struct MailDeliverer {
@@ -58,23 +47,22 @@ pub(crate) struct MailDeliverer {
 }
 
 impl MailDeliverer {
-    pub(crate) fn all(composer: &Arc<Composer>, transport: &EmailTransport, limits: Limits) -> [Arc<dyn Deliverer>; 4] {
+    pub(crate) fn all(composer: &Arc<Composer>, transport: &EmailTransport, limits: Limits) -> [Arc<dyn Deliverer>; 6] {
         let concurrency = if let EmailTransport::Server(smtp) = transport { smtp.connections() } else { 2 };
         let server = Destination::new(Limits { per_priority: concurrency, ..limits });
-        [
-            (Stream::Orders, Priority::Normal, 30),
-            (Stream::Announcements, Priority::Bulk, 3),
-            (Stream::Turns, Priority::Urgent, 3),
-            (Stream::Accounts, Priority::Low, INVITED_PER_HOUR),
-        ]
-        .map(|(stream, priority, per_hour)| {
+        Stream::ALL.map(|stream| {
+            let per_hour = match stream {
+                Stream::Orders => 30,
+                Stream::Accounts => INVITED_PER_HOUR,
+                Stream::Turns | Stream::Announcements | Stream::Bulk | Stream::Entrants => 3,
+            };
             let composer = Arc::clone(composer);
             Arc::new(Self {
                 stream,
                 composer,
                 transport: transport.clone(),
                 concurrency,
-                destination: server.with_priority(priority),
+                destination: server.with_priority(stream.priority()),
                 limits,
                 quota: Quota::new(per_hour),
                 resent: Quota::new(RESENT_PER_HOUR),
@@ -82,48 +70,6 @@ impl MailDeliverer {
                 turns: turns::TurnComposer::default(),
             }) as _
         })
-    }
-
-    /// Returns an event's lane key, if this stream handles the event.
-    fn lane_key(&self, event: &Event) -> Option<u64> {
-        match (self.stream, event) {
-            (Stream::Announcements, Event::BuyerInformed { order, .. } | Event::TicketsReleased { order }) => {
-                Some(order.counter())
-            }
-            (
-                Stream::Orders,
-                Event::OrderCompleted { order, .. }
-                | Event::TicketsRequested { order }
-                | Event::TransferAwaited { order, .. }
-                | Event::TransferDeadlineChanged { order, .. }
-                | Event::TransferReminderDue { order, .. }
-                | Event::EntryReversed { order, .. }
-                | Event::TicketsWithdrawn { order }
-                | Event::SeatsExchanged { order, .. }
-                | Event::SaleVoided { order }
-                | Event::BuyerChanged { order }
-                | Event::PassesReturned { order, .. }
-                | Event::RefundDue { order, .. }
-                | Event::PaymentRefunded { order, .. }
-                | Event::RefundNeedsAttention { order, .. }
-                | Event::WithdrawalNoted { order, .. }
-                | Event::OrderCanceled { order, .. }
-                | Event::OrderExpired { order, .. },
-            ) => Some(order.counter()),
-            (Stream::Accounts, Event::AccountNotified { notice }) => Some(match **notice {
-                AccountNotice::Changed(user, _) => user.0 as u64,
-                // Lists of ticket links need no order.
-                _ => vestibule_engine::fingerprint(&[&vestibule_engine::codec::encode(notice)]) as u64,
-            }),
-            (stream, Event::JobRequested { organisation, relay_job: job }) => match (stream, &**job) {
-                (Stream::Orders, RelayJob::TrialMail { .. } | RelayJob::EndpointOff(_)) => Some(organisation.0),
-                // These bits of the user id are random.
-                (Stream::Accounts, RelayJob::AccountMail(user, _)) => Some(user.0 as u64),
-                (Stream::Accounts, RelayJob::Invitation(id)) => Some(id ^ organisation.0.rotate_left(32)),
-                _ => None,
-            },
-            _ => None,
-        }
     }
 
     /// Composes the email from the current state. Returns `None` if it is no longer needed.
@@ -138,10 +84,10 @@ impl MailDeliverer {
                 let email = self.composer.waitlist_news(record).await?.and_then(|it| it.letter);
                 email.filter(|email| self.quota.allows(&email.to, id))
             }
-            (Event::BallotEnded { .. }, _) => match self.ballot_entry(ballots::ticket_of(lane)).await? {
-                Some(entry) => self.composer.ballot_end(&entry).await?,
-                None => None,
-            },
+            // Earlier releases left the end of a ballot in the dead-letter queue of another stream.
+            (_, Stream::Entrants) | (Event::BallotEnded { .. }, _) => {
+                ballots::compose(&self.composer, lane, record).await?
+            }
             (event, Stream::Turns) => {
                 match self.turns.compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
                     Some(email) if self.quota.allows(&email.to, id) => Some(email),
@@ -222,7 +168,10 @@ impl MailDeliverer {
         delivery: &Delivery,
         entry: &BallotEntry,
     ) -> Result<Sent, Failure> {
-        if !entry.awaits_invitation {
+        // A ballot that has stopped waiting for an invitation does not ask again, so the first message still sends it.
+        let is_first = matches!(delivery.outbox_message.record.event, Event::QueueAdmitted { .. });
+        let is_needed = entry.awaits_invitation || is_first && entry.ticket.claim_by.is_some();
+        if !is_needed {
             return Ok(Sent::Moot);
         }
         let ticket = TicketId { showtime: entry.ticket.showtime, number: entry.ticket.number };
@@ -291,6 +240,24 @@ impl MailDeliverer {
     }
 }
 
+/// The lane key of an event that causes one email.
+fn lane_key(event: &Event) -> Option<u64> {
+    match event {
+        Event::AccountNotified { notice } => Some(match **notice {
+            AccountNotice::Changed(user, _) => user.0 as u64,
+            // Lists of ticket links need no order.
+            _ => vestibule_engine::fingerprint(&[&vestibule_engine::codec::encode(notice)]) as u64,
+        }),
+        Event::JobRequested { organisation, relay_job } => Some(match **relay_job {
+            // These bits of the user id are random.
+            RelayJob::AccountMail(user, _) => user.0 as u64,
+            RelayJob::Invitation(id) => id ^ organisation.0.rotate_left(32),
+            _ => organisation.0,
+        }),
+        _ => order_of(event).map(OrderId::counter),
+    }
+}
+
 /// Renders an email's images and attachments, which takes a few milliseconds.
 fn build_mail(id: String, tag: Option<String>, email: Email) -> Result<OutgoingMail, ComposeError> {
     let part = |file: vestibule_notifications::File| {
@@ -328,12 +295,7 @@ fn build_mail(id: String, tag: Option<String>, email: Email) -> Result<OutgoingM
 
 impl Deliverer for MailDeliverer {
     fn sink(&self) -> &str {
-        match self.stream {
-            Stream::Orders => sinks::MAIL,
-            Stream::Announcements => sinks::MAIL_NEWS,
-            Stream::Turns => sinks::MAIL_TURNS,
-            Stream::Accounts => sinks::MAIL_ACCOUNTS,
-        }
+        self.stream.sink()
     }
 
     fn manner(&self) -> DeliveryOptions {
@@ -343,31 +305,28 @@ impl Deliverer for MailDeliverer {
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
         Box::pin(async move {
             self.composer.invalidate_for(record);
-            // Confirmations are bulk mail, so that a rush on a waitlist delays neither offers nor tickets.
-            if let (Stream::Announcements, Event::WaitlistJoined { entry, .. }) = (self.stream, &record.event) {
-                return Ok(turns::route_entry(record, *entry));
+            if Stream::of(&record.event) != Some(self.stream) {
+                return Ok(Vec::new());
             }
-            if self.stream == Stream::Announcements
-                && let Some(lanes) = ballots::route_end(record)
-            {
-                return Ok(lanes);
+            match self.stream {
+                Stream::Turns => return turns::route(self.composer.cluster(), record).await,
+                Stream::Entrants => return Ok(ballots::route(record)),
+                Stream::Orders | Stream::Accounts | Stream::Announcements | Stream::Bulk => {}
             }
-            if self.stream == Stream::Turns {
-                return turns::route(self.composer.cluster(), record).await;
+            if let Event::WaitlistJoined { entry, .. } = record.event {
+                return Ok(turns::route_entry(record, entry));
             }
             if let Some(transfer) = pass_transfers::transfer_of(&record.event) {
-                let stream =
-                    if pass_transfers::is_announcement(&record.event) { Stream::Announcements } else { Stream::Orders };
-                return Ok(if self.stream == stream { pass_transfers::route(record, transfer) } else { Vec::new() });
+                return Ok(pass_transfers::route(record, transfer));
             }
-            if let (Stream::Accounts, Event::AccountNotified { notice }) = (self.stream, &record.event)
+            if let Event::AccountNotified { notice } = &record.event
                 && let Some(organisation) = notice.for_admins_of()
             {
                 let admins = self.composer.admins(organisation).await?.into_iter();
                 return Ok(admins.map(|(key, _)| (Lane { receiver: 0, showtime: None, key }, key)).collect());
             }
             let lane = |key| (Lane { receiver: 0, showtime: record.showtime, key }, 0);
-            Ok(self.lane_key(&record.event).map(lane).into_iter().collect())
+            Ok(lane_key(&record.event).map(lane).into_iter().collect())
         })
     }
 
@@ -383,8 +342,7 @@ impl Deliverer for MailDeliverer {
     }
 
     fn sinks_sharing_limits(&self) -> Vec<&str> {
-        let all = [sinks::MAIL_TURNS, sinks::MAIL, sinks::MAIL_ACCOUNTS, sinks::MAIL_NEWS];
-        if self.destination.has_shared_limits() { all.to_vec() } else { Vec::new() }
+        if self.destination.has_shared_limits() { Stream::ALL.map(Stream::sink).to_vec() } else { Vec::new() }
     }
 
     fn publish_settings(&self) -> BoxFuture<'_, Result<(), CallError>> {
@@ -394,7 +352,20 @@ impl Deliverer for MailDeliverer {
             }
             let rates = [self.limits.per_second.map(|rate| rate.saturating_mul(60)), self.limits.per_minute];
             let rate = rates.into_iter().flatten().min();
-            site_settings::store(self.composer.cluster(), self.composer.request(), MAIL_PER_MINUTE, rate.as_ref()).await
+            let cluster = self.composer.cluster();
+            site_settings::store(cluster, self.composer.request(), MAIL_PER_MINUTE, rate.as_ref()).await?;
+            site_settings::store(cluster, self.composer.request(), MAIL_PER_DAY, self.limits.per_day.as_ref()).await
+        })
+    }
+
+    fn run_background_work(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            // All streams share the server, so one of them counts.
+            if self.stream == Stream::Orders
+                && let Some(per_day) = self.limits.per_day
+            {
+                daily_limit::enforce(&self.composer, &self.destination, per_day).await;
+            }
         })
     }
 
@@ -402,7 +373,8 @@ impl Deliverer for MailDeliverer {
         true
     }
 
-    /// Shows a 5xx reply on the order or the ballot although the email is still retried, unless the reply concerns all emails.
+    /// Shows a 5xx reply on the order although the email is still retried, unless the reply concerns all emails. A
+    /// ballot stops waiting for an invitation only if the reply blames the recipient or the message.
     fn note_parked<'a>(
         &'a self,
         group: GroupId,
@@ -410,12 +382,13 @@ impl Deliverer for MailDeliverer {
         message: &'a OutboxMessage,
         why: &'a str,
     ) -> BoxFuture<'a, ()> {
-        let concerns_all = matches!(Unsent::Later(why.to_owned()).scope(), FailureScope::Server | FailureScope::Rate);
+        let scope = Unsent::Later(why.to_owned()).scope();
         Box::pin(async move {
-            if !why.starts_with('5') || concerns_all {
+            if !why.starts_with('5') || matches!(scope, FailureScope::Server | FailureScope::Rate) {
                 return;
             }
-            if let Some(ticket) = ballots::invited_ticket(lane, &message.record.event)
+            if scope == FailureScope::Message
+                && let Some(ticket) = ballots::invited_ticket(lane, &message.record.event)
                 && let Err(error) =
                     self.composer.cluster().note_invitation(ticket, InvitationResult::Undeliverable).await
             {

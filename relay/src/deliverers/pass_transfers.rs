@@ -26,11 +26,6 @@ pub(super) fn transfer_of(event: &Event) -> Option<(OrderId, u32)> {
     }
 }
 
-/// Whether the event belongs to bulk email.
-pub(super) fn is_announcement(event: &Event) -> bool {
-    matches!(event, Event::RecipientInformed { .. } | Event::TransferredPassReleased { .. })
-}
-
 pub(super) fn route(record: &EventRecord, (order, number): (OrderId, u32)) -> Vec<(Lane, u64)> {
     let lane = |receiver| Lane { receiver, showtime: record.showtime, key: order.counter() };
     let mut lanes = vec![(lane(u64::from(number) + 1), RECIPIENT_PART)];

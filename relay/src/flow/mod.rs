@@ -8,6 +8,9 @@
 //!
 //! All sinks and groups of a relay share a destination's state. Relays do not share it with each other, so with
 //! `shared_limits` only one of them sends at a time.
+//!
+//! Bulk messages take only what the others leave: they wait behind all of them, leave them a connection, and need an
+//! allowance if there is a daily limit. They also wait out a pause here, so they do not fill the dead-letter queue.
 
 mod breaker;
 mod feedback;
@@ -30,6 +33,9 @@ use tokio::sync::Notify;
 use tokio::time::{Instant, timeout_at};
 use vestibule_engine::Lane;
 
+/// A bulk message probes this long after a pause has ended, so that the other messages can return first.
+const BULK_PROBE_DELAY: Duration = Duration::from_secs(2);
+
 /// The priority of messages that share a destination, highest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Priority {
@@ -39,18 +45,27 @@ pub(crate) enum Priority {
     Normal,
     /// Links for accounts, which anyone can request.
     Low,
-    /// Messages to all ticket holders.
+    /// Messages that all ticket holders need.
+    Announcement,
+    /// Bulk messages.
     Bulk,
+    /// The largest mailings, which are bulk messages too.
+    Lowest,
 }
 
 impl Priority {
-    /// How long later sends of the highest priority may overtake a waiting send. The bound prevents starvation.
+    fn is_bulk(self) -> bool {
+        matches!(self, Self::Bulk | Self::Lowest)
+    }
+
+    /// How long later sends may overtake a waiting send. The bound prevents starvation, but a bulk message only ever
+    /// gets ahead of other bulk messages.
     fn overtaken_for(self) -> Duration {
         Duration::from_secs(match self {
-            Self::Urgent => 0,
+            Self::Urgent | Self::Bulk => 0,
             Self::Normal => 2,
             Self::Low => 8,
-            Self::Bulk => 120,
+            Self::Announcement | Self::Lowest => 120,
         })
     }
 }
@@ -63,15 +78,25 @@ pub struct Destination {
     priority: Priority,
 }
 
-/// A position in the queue. The counter makes it unique.
-type Position = (Instant, u64);
+/// A position in the queue, ordered by its fields.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Position {
+    is_bulk: bool,
+    overtaken_until: Instant,
+    /// Makes the position unique.
+    arrival: u64,
+}
 
 struct State {
     limits: Limits,
     breaker: Breaker,
     rate: Rate,
     /// The number of permits for each priority.
-    active: [usize; 4],
+    active: [usize; 6],
+    /// With a daily limit, the number of messages sent that its stored count lacks.
+    unsaved: u64,
+    /// Bulk messages wait while `unsaved` has reached this.
+    allowance: u64,
     queue: BTreeMap<Position, Waiter>,
     arrivals: u64,
 }
@@ -100,11 +125,19 @@ enum Admission {
 }
 
 impl State {
+    /// Whether a send of this priority may have a connection.
+    fn has_room(&self, priority: Priority) -> bool {
+        let bulk = self.active[Priority::Bulk as usize] + self.active[Priority::Lowest as usize];
+        let leaves_connection = bulk == 0 || bulk + 1 < self.limits.connections;
+        let is_allowed = self.limits.per_day.is_none() || self.unsaved + (bulk as u64) < self.allowance;
+        let is_held_back = priority.is_bulk() && !(leaves_connection && is_allowed);
+        self.active[priority as usize] < self.limits.per_priority && !is_held_back
+    }
+
     /// The first waiting send whose priority has a free connection. In a doubtful outage, lanes that have not failed
     /// come first.
     fn head(&self) -> Option<(&Position, &Waiter)> {
-        let mut ready =
-            self.queue.iter().filter(|(_, it)| self.active[it.priority as usize] < self.limits.per_priority);
+        let mut ready = self.queue.iter().filter(|(_, it)| self.has_room(it.priority));
         let first = ready.clone().next();
         if self.breaker.is_doubtful() {
             ready.find(|(_, it)| !self.breaker.has_failed(it.lane)).or(first)
@@ -124,7 +157,16 @@ impl Destination {
     pub(crate) fn new(limits: Limits) -> Self {
         let breaker = Breaker::new();
         let rate = Rate::default();
-        let state = State { limits, breaker, rate, active: [0; 4], queue: BTreeMap::new(), arrivals: 0 };
+        let state = State {
+            limits,
+            breaker,
+            rate,
+            active: [0; 6],
+            unsaved: 0,
+            allowance: 0,
+            queue: BTreeMap::new(),
+            arrivals: 0,
+        };
         Self { state: Arc::new(Mutex::new(state)), priority: Priority::Normal }
     }
 
@@ -144,9 +186,26 @@ impl Destination {
         }
     }
 
+    /// The number of messages that the stored count for the daily limit lacks. `None` if there are none, and no bulk
+    /// message is waiting.
+    pub(crate) fn unsaved_count(&self) -> Option<u64> {
+        let state = self.state.lock();
+        let has_bulk = state.queue.last_key_value().is_some_and(|(position, _)| position.is_bulk);
+        (state.unsaved > 0 || has_bulk).then_some(state.unsaved)
+    }
+
+    /// Records that `saved` messages of [`Self::unsaved_count`] are stored. Bulk messages may then be sent until
+    /// `allowance` further messages have been.
+    pub(crate) fn renew_allowance(&self, saved: u64, allowance: u64) {
+        let mut state = self.state.lock();
+        state.unsaved = state.unsaved.saturating_sub(saved);
+        state.allowance = allowance;
+        state.wake_head();
+    }
+
     /// The current pause, if it is too long to wait for.
     pub(crate) fn paused(&self, lane: Lane) -> Option<Paused> {
-        self.state.lock().breaker.paused(lane, Instant::now())
+        if self.priority.is_bulk() { None } else { self.state.lock().breaker.paused(lane, Instant::now()) }
     }
 
     /// Waits for the permission to send `count` messages in one call. The future may be dropped at any time.
@@ -166,7 +225,11 @@ impl Destination {
     fn enqueue(&self, lane: Lane, wake: Arc<Notify>) -> Queued<'_> {
         let mut state = self.state.lock();
         state.arrivals += 1;
-        let position = (Instant::now() + self.priority.overtaken_for(), state.arrivals);
+        let position = Position {
+            is_bulk: self.priority.is_bulk(),
+            overtaken_until: Instant::now() + self.priority.overtaken_for(),
+            arrival: state.arrivals,
+        };
         state.queue.insert(position, Waiter { priority: self.priority, lane, wake });
         Queued(self, position)
     }
@@ -175,7 +238,9 @@ impl Destination {
         let mut guard = self.state.lock();
         let now = Instant::now();
         let state = &mut *guard;
-        if let Some(paused) = state.breaker.paused(lane, now) {
+        if !position.is_bulk
+            && let Some(paused) = state.breaker.paused(lane, now)
+        {
             return Admission::Paused(paused);
         }
         let is_full = state.active.iter().sum::<usize>() >= state.limits.connections;
@@ -184,7 +249,8 @@ impl Destination {
         }
         let Some(free_at) = state.rate.free_at(&state.limits, count, now) else { return Admission::Wait(None) };
         let probe_at = state.breaker.probe_at(lane);
-        let at = free_at.max(probe_at.unwrap_or(now));
+        let delay = if position.is_bulk && !state.breaker.is_doubtful() { BULK_PROBE_DELAY } else { Duration::ZERO };
+        let at = free_at.max(probe_at.map_or(now, |at| at + delay));
         if at > now {
             return Admission::Wait(Some(at));
         }
@@ -201,6 +267,9 @@ impl Destination {
         let now = Instant::now();
         let state = &mut *guard;
         state.rate.record(&state.limits, count, now);
+        if state.limits.per_day.is_some() && *feedback == Feedback::Responded {
+            state.unsaved += count as u64;
+        }
         // Only the first throttled call of a pause shows that the rate was too high. A lane that keeps failing may be
         // throttled on its own.
         let is_first_failure = state.breaker.probe_at(lane).is_none() && !state.breaker.has_failed(lane);

@@ -7,12 +7,17 @@ use std::fmt;
 use std::marker::PhantomData;
 use std::time::Duration;
 
+const PER_DAY_MIN: u32 = 10;
+
 #[derive(Default)]
 pub(crate) struct FlowSettings {
     /// The maximum number of messages per second: 1 to 100,000. There is no limit by default.
     per_second: Option<u32>,
     /// The maximum number of messages per minute: 1 to 100,000. There is no limit by default.
     per_minute: Option<u32>,
+    /// `[mail]` only: the provider's limit for 24 hours, at least 10. Bulk email waits while half of it is used. All
+    /// relays share one count. There is no limit by default.
+    per_day: Option<u32>,
     /// The maximum number of concurrent sends: 1 to 256. The default is four times `connections` for
     /// `[mail]`, and otherwise 32.
     max_connections: Option<u32>,
@@ -28,6 +33,8 @@ pub(crate) struct FlowSettings {
 pub(crate) struct Limits {
     pub(crate) per_second: Option<u32>,
     pub(crate) per_minute: Option<u32>,
+    /// If set, bulk messages need an allowance: see [`Destination::renew_allowance`](super::Destination::renew_allowance).
+    pub(crate) per_day: Option<u32>,
     /// The maximum number of concurrent calls.
     pub(crate) connections: usize,
     /// The maximum number of concurrent calls of one priority.
@@ -39,7 +46,14 @@ pub(crate) struct Limits {
 impl Limits {
     /// Limits only the number of concurrent calls.
     pub(crate) fn of_connections(connections: usize) -> Self {
-        Self { per_second: None, per_minute: None, connections, per_priority: connections, is_shared: false }
+        Self {
+            per_second: None,
+            per_minute: None,
+            per_day: None,
+            connections,
+            per_priority: connections,
+            is_shared: false,
+        }
     }
 
     /// Each rate limit, as a number of messages and the time in which they may be sent.
@@ -57,6 +71,21 @@ impl Limits {
 impl FlowSettings {
     /// Validates the limits. The caller must have taken `events` if it supports them.
     pub(crate) fn limits(&self, default_connections: usize) -> Result<Limits, String> {
+        if self.per_day.is_some() {
+            return Err("per_day: applies only to [mail]".to_owned());
+        }
+        self.common_limits(default_connections)
+    }
+
+    /// Validates the limits of a mail server.
+    pub(crate) fn mail_limits(&self, default_connections: usize) -> Result<Limits, String> {
+        if self.per_day.is_some_and(|limit| limit < PER_DAY_MIN) {
+            return Err(format!("per_day: must be at least {PER_DAY_MIN}"));
+        }
+        Ok(Limits { per_day: self.per_day, ..self.common_limits(default_connections)? })
+    }
+
+    fn common_limits(&self, default_connections: usize) -> Result<Limits, String> {
         if self.events.is_some() {
             return Err("events: applies only to brokers".to_owned());
         }
@@ -119,6 +148,7 @@ struct OtherKeys<'a, A> {
 enum Key<T> {
     PerSecond,
     PerMinute,
+    PerDay,
     MaxConnections,
     SharedLimits,
     Events,
@@ -136,6 +166,7 @@ impl<'de, K: DeserializeSeed<'de>> DeserializeSeed<'de> for KeySeed<'_, K> {
         Ok(match key.as_str() {
             "per_second" => Key::PerSecond,
             "per_minute" => Key::PerMinute,
+            "per_day" => Key::PerDay,
             "max_connections" => Key::MaxConnections,
             "shared_limits" => Key::SharedLimits,
             "events" => Key::Events,
@@ -156,6 +187,7 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for OtherKeys<'_, A> {
             match key {
                 Key::PerSecond => self.flow.per_second = self.table.next_value()?,
                 Key::PerMinute => self.flow.per_minute = self.table.next_value()?,
+                Key::PerDay => self.flow.per_day = self.table.next_value()?,
                 Key::MaxConnections => self.flow.max_connections = self.table.next_value()?,
                 Key::SharedLimits => self.flow.shared_limits = self.table.next_value()?,
                 Key::Events => self.flow.events = self.table.next_value()?,

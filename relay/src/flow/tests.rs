@@ -206,6 +206,63 @@ async fn higher_priorities_overtake_waiting_sends() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn bulk_message_waits_for_as_long_as_others_use_the_rate() {
+    let destination = Destination::new(per_second(1));
+    let announcements = destination.with_priority(Priority::Announcement);
+    let start = Instant::now();
+    let bulk = async {
+        let _permit = destination.with_priority(Priority::Bulk).acquire(lane(999), 1).await.unwrap();
+        start.elapsed()
+    };
+    let (took, waited) = tokio::join!(biased; time_to_send(&announcements, 300), bulk);
+    assert!(waited > took, "{waited:?} {took:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn bulk_messages_leave_a_connection_to_the_others() {
+    let destination = Destination::new(Limits::of_connections(3));
+    let acquire = |priority| destination.with_priority(priority).acquire(lane(0), 1).now_or_never();
+    let permits = [Priority::Lowest, Priority::Bulk, Priority::Bulk, Priority::Normal].map(acquire);
+    assert_eq!(permits.each_ref().map(Option::is_some), [true, true, false, true]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_bulk_messages_wait_for_the_daily_allowance() {
+    let destination = Destination::new(Limits { per_day: Some(100), ..Limits::of_connections(16) });
+    let bulk = destination.with_priority(Priority::Lowest);
+    let sent = Cell::new(0);
+    let mailing = send_all(&bulk, 20, async |_| {
+        sleep(SECOND / 10).await;
+        sent.set(sent.get() + 1);
+        Feedback::Responded
+    });
+    let others = async {
+        sleep(SECOND).await;
+        assert_eq!(destination.unsaved_count(), Some(0));
+        destination.renew_allowance(0, 5);
+        sleep(60 * SECOND).await;
+        assert_eq!(sent.get(), 5);
+        assert_eq!(time_to_send(&destination, 200).await, Duration::ZERO);
+        assert_eq!(destination.unsaved_count(), Some(205));
+        destination.renew_allowance(205, 15);
+    };
+    timeout(120 * SECOND, async { tokio::join!(mailing, others) }).await.unwrap();
+    assert_eq!(sent.get(), 20);
+}
+
+#[tokio::test(start_paused = true)]
+async fn bulk_message_waits_out_a_pause_and_probes_last() {
+    let destination = Destination::new(Limits::of_connections(4));
+    let bulk = destination.with_priority(Priority::Bulk);
+    let start = Instant::now();
+    destination.record(lane(0), 1, &throttled(Some(120 * SECOND)));
+    let others_return_at = destination.paused(lane(0)).unwrap().until;
+    assert!(bulk.paused(lane(1)).is_none());
+    let _permit = bulk.acquire(lane(1), 1).await.unwrap();
+    assert!((others_return_at + SECOND..start + 125 * SECOND).contains(&Instant::now()));
+}
+
+#[tokio::test(start_paused = true)]
 async fn unused_permits_and_cancelled_waits_cost_nothing() {
     let destination = Destination::new(per_second(1));
     let permit = destination.acquire(lane(0), 1).await.unwrap();
