@@ -84,10 +84,7 @@ impl MailDeliverer {
                 let email = self.composer.waitlist_news(record).await?.and_then(|it| it.letter);
                 email.filter(|email| self.quota.allows(&email.to, id))
             }
-            // Earlier releases left the end of a ballot in the dead-letter queue of another stream.
-            (_, Stream::Entrants) | (Event::BallotEnded { .. }, _) => {
-                ballots::compose(&self.composer, lane, record).await?
-            }
+            (Event::BallotEnded { .. }, _) => ballots::compose(&self.composer, lane, record).await?,
             (event, Stream::Turns) => {
                 match self.turns.compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
                     Some(email) if self.quota.allows(&email.to, id) => Some(email),
@@ -308,10 +305,12 @@ impl Deliverer for MailDeliverer {
             if Stream::of(&record.event) != Some(self.stream) {
                 return Ok(Vec::new());
             }
-            match self.stream {
-                Stream::Turns => return turns::route(self.composer.cluster(), record).await,
-                Stream::Entrants => return Ok(ballots::route(record)),
-                Stream::Orders | Stream::Accounts | Stream::Announcements | Stream::Bulk => {}
+            if self.stream == Stream::Turns {
+                return turns::route(self.composer.cluster(), record).await;
+            }
+            let entrants = ballots::route(record);
+            if !entrants.is_empty() {
+                return Ok(entrants);
             }
             if let Event::WaitlistJoined { entry, .. } = record.event {
                 return Ok(turns::route_entry(record, entry));
