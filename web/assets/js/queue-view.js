@@ -55,6 +55,23 @@ function estimate(ahead, status) {
   return `<p class="lead">${lead}</p>${reason ? `<p>${reason}</p>` : ""}`;
 }
 
+/**
+ * The chances of a place, as `Chances::of` defines them.
+ * @param {number} place
+ * @param {{chances?: {likelyUntil: number, unlikelyFrom: number | null}}} status
+ */
+function chanceOf(place, { chances }) {
+  if (!chances) return undefined;
+  if (place <= chances.likelyUntil) return "likely";
+  if (chances.unlikelyFrom === null) return "too_early";
+  return place < chances.unlikelyFrom ? "uncertain" : "very_unlikely";
+}
+
+/** @param {any} status */
+function showTickets({ supply }) {
+  if (supply) fill("[data-slot=tickets]", supply.open ? counted("tickets", supply.open) : "");
+}
+
 /** Replaces the status card, except for its switches. @param {"waiting" | "paused"} phase */
 export function showCard(phase) {
   for (const old of all("main .status > :not(.alerts), main [data-live=joined]")) old.remove();
@@ -70,7 +87,10 @@ export function showPosition({ phase, place, ahead }, status) {
   fill("h1 [data-free]", text("head"));
   fill("[data-slot=title]", text("title"));
   fill("[data-slot=lead]", ahead || phase === "paused" ? text("lead") : "");
-  if (status.pace) fill("[data-slot=estimate]", estimate(ahead, status));
+  const chance = chanceOf(place, status);
+  for (const notice of all("main [data-chance]")) notice.hidden = notice.dataset.chance !== chance;
+  showTickets(status);
+  if (status.pace) fill("[data-slot=estimate]", chance === "very_unlikely" ? "" : estimate(ahead, status));
   const title = phase === "waiting" ? find(`title-${formOf(ahead)}`) : one("main h1");
   document.title = `${title?.textContent?.replace("{count}", number(ahead))}${find("show")?.textContent}`;
 }
@@ -78,6 +98,7 @@ export function showPosition({ phase, place, ahead }, status) {
 /** Updates the page before the opening. @param {number} place 0 until it is drawn @param {any} status */
 export function showPrequeue(place, status) {
   const joined = status.waiting ?? status.joined;
+  showTickets(status);
   if (status.maxSeatsPerHold) fill("[data-slot=turn]", counted("turn", status.maxSeatsPerHold));
   if (place && find("place")) fill("[data-live=number]", part("place", { count: number(place) }));
   if (joined > 1) fill("[data-live=joined] .heading", part("people", { count: number(joined) }));

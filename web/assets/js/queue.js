@@ -214,14 +214,18 @@ async function poll(failed = 0) {
 /** @param {any} status */
 function showAvailability(status) {
   // Only tours load this module. If that fails, the list stays as the page had it.
-  if (status.tour) import("./tour.js").then(({ showTour }) => showTour(lastStatus.tour), console.warn);
+  if (status.tour) import("./tour.js").then(({ showTour }) => showTour(lastStatus), console.warn);
   if (!queued && status.waiting !== undefined) showWaiting(status.waiting);
-  for (const { category, available } of status.availability ?? []) {
+  const { supply } = status;
+  for (const { category, available, reserved = 0 } of status.availability ?? []) {
+    const open = Math.min(available - reserved, supply?.open ?? Infinity);
     for (const element of all("[data-available]")) {
-      if (element.dataset.available === category) element.textContent = number(available);
+      if (element.dataset.available === category) element.textContent = number(open);
     }
   }
-  const isFull = hasNoTickets(status);
+  for (const notice of all("[data-shortage]")) notice.hidden = notice.dataset.shortage !== supply?.shortage;
+  // During an upgrade, an older gateway's status lacks the supply.
+  const isFull = supply ? Boolean(supply.shortage) : hasNoTickets(status);
   for (const element of all("[data-full]")) element.hidden = !isFull;
   for (const element of all("[data-free]")) element.hidden = isFull;
 }

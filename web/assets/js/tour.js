@@ -1,5 +1,5 @@
 // Shows a tour's dates and rounds from the public status, with the rows and texts of `templates/tour/`. A waiting buyer
-// ticks the dates that they want. Only this browser knows them, and the page says when they have sold out.
+// ticks the dates that they want. Only this browser knows them, and the page says when they have sold out or ended.
 
 import { all, one } from "./dom.js";
 import { dateParts } from "./sale-terms.js";
@@ -8,12 +8,14 @@ import { fill, money, number } from "./texts.js";
 /**
  * @typedef {{amount: number, currency: string}} Price
  * @typedef {{showtimeId: string, startsAt: string, timeZone: string | null, venue: string, city: string, available: number,
- *   held: number, minPrice: Price | null, maxPrice: Price | null, waitlist: boolean}} TourDate
- * @typedef {{roundId: string, name: string, state: string, opensAt: string | null, entry: {admits: string}}} Round
- * @typedef {{tourId: string, dates: TourDate[], rounds: Round[]}} Tour
+ *   shortage?: string | null, minPrice: Price | null, maxPrice: Price | null, waitlist: boolean}} TourDate
+ * @typedef {{roundId: string, name: string, state: string, opensAt: string | null, entry: {admits: string},
+ *   ballotTurnSeconds?: number | null}} Round
+ * @typedef {{tourId: string, currentRoundId: string, dates: TourDate[], rounds: Round[]}} Tour
+ * @typedef {{showtimeId: string, tour: Tour, supply?: {shortage: string | null}}} Status
  */
 
-/** @type {Tour | undefined} */
+/** @type {Status | undefined} */
 let latest;
 /** @type {Set<string> | undefined} */
 let ticked;
@@ -22,9 +24,9 @@ let ticked;
 function loadTicks(tourId) {
   const from = new URLSearchParams(location.search).get("date");
   try {
-    return new Set((localStorage.getItem(tourId) ?? from ?? "").split(" "));
+    return new Set((localStorage.getItem(tourId) ?? from ?? "").split(" ").filter(Boolean));
   } catch {
-    return new Set([from ?? ""]); // storage is blocked
+    return new Set(from ? [from] : []); // storage is blocked
   }
 }
 
@@ -37,9 +39,14 @@ function saveTicks(tourId, dates) {
   }
 }
 
-/** @param {TourDate} date */
-function isSoldOut(date) {
-  return date.available + date.held === 0;
+/** As `Supply::is_sold_out` defines it. @param {{shortage?: string | null}} supply */
+function isSoldOut({ shortage }) {
+  return shortage === "sold_out" || shortage === "only_accessible";
+}
+
+/** Whether this round has nothing left, although a later one may have. @param {{shortage?: string | null}} supply */
+function isGone(supply) {
+  return isSoldOut(supply) || supply.shortage === "cap_reached";
 }
 
 /** @param {Round} round */
@@ -62,8 +69,7 @@ function showDate(row, date, parts, areWaitlistsOpen) {
   show("where", [date.venue, date.city].filter(Boolean).join(", "));
   const [low, high] = [date.minPrice, date.maxPrice].map((price) => (price ? money(price.amount, price.currency) : ""));
   show("prices", low === high ? low : part("range", { low, high }));
-  const left = date.available ? part("left", { count: number(date.available) }) : part("none");
-  show("left", isSoldOut(date) ? part("sold-out") : left);
+  show("left", part(date.shortage ?? "left", { count: number(date.available) }));
   one("[data-cell=waitlist]", row)?.toggleAttribute("hidden", !(isSoldOut(date) && date.waitlist && areWaitlistsOpen));
   const box = row.querySelector("input");
   if (box) box.checked = Boolean(ticked?.has(date.showtimeId));
@@ -80,12 +86,11 @@ function newRow(kind, id, parts) {
 /** Returns whether there is a warning. @param {TourDate[]} dates */
 function showWarnings(dates) {
   const wanted = dates.filter((date) => ticked?.has(date.showtimeId));
-  const areAllGone = dates.length > 0 && dates.every(isSoldOut);
-  one("[data-gone=none]")?.toggleAttribute("hidden", dates.length > 0);
-  const areWantedGone = wanted.length > 0 && wanted.every(isSoldOut);
-  one("[data-gone=all]")?.toggleAttribute("hidden", !areAllGone);
-  one("[data-gone=ticked]")?.toggleAttribute("hidden", areAllGone || !areWantedGone);
-  return Boolean(one("[data-gone]:not([hidden])"));
+  // Without another date to choose, the page says that no tickets are left.
+  const hasChoice = !dates.every(isGone);
+  one("[data-gone=ticked]")?.toggleAttribute("hidden", !(hasChoice && wanted.length > 0 && wanted.every(isGone)));
+  one("[data-gone=ended]")?.toggleAttribute("hidden", !(hasChoice && wanted.length < (ticked?.size ?? 0)));
+  return Boolean(one("[data-gone]:not([hidden]), [data-shortage=sold_out]:not([hidden])"));
 }
 
 /** Moving a row would take the focus from it, so an unchanged list is left alone. @param {Element} list @param {HTMLElement[]} rows */
@@ -93,20 +98,29 @@ function showRows(list, rows) {
   if (rows.length !== list.children.length || rows.some((row, index) => row !== list.children[index])) list.replaceChildren(...rows);
 }
 
+/** The name of the text that says when a round sells. @param {Round} round */
+function timingOf(round) {
+  const kind = round.ballotTurnSeconds ? "ballot-" : "";
+  if (isAhead(round)) return round.opensAt ? `${kind}opens` : "unscheduled";
+  return round.state === "open" ? `${kind}open` : round.state;
+}
+
 /** @param {HTMLElement} row @param {Round} round @param {DocumentFragment} parts @param {string} timeZone */
 function showRound(row, round, parts, timeZone) {
-  if (round.name) one("[data-cell=name]", row)?.replaceChildren(round.name);
+  const name = one("[data-cell=name]", row);
+  const wanted = round.name || (one("[data-part=unnamed]", parts)?.textContent ?? "");
+  // A screen reader would announce a notice again whose text was replaced.
+  if (name && name.textContent !== wanted) name.textContent = wanted;
   one("[data-cell=code]", row)?.toggleAttribute("hidden", round.entry.admits !== "invited");
   const seen = `${round.state} ${round.opensAt ? Date.parse(round.opensAt) : ""}`;
   if (row.dataset.seen === seen) return;
   row.dataset.seen = seen;
-  const upcoming = round.opensAt ? "opens" : "unscheduled";
-  const text = one(`[data-part=${isAhead(round) ? upcoming : "open"}]`, parts)?.textContent ?? "";
+  const text = one(`[data-part=${timingOf(round)}]`, parts)?.textContent ?? "";
   one("[data-cell=when]", row)?.replaceChildren(fill(text, round.opensAt ? dateParts(round.opensAt, timeZone) : {}));
 }
 
-/** @param {Tour} tour */
-function showRounds(tour) {
+/** @param {Status} status */
+function showRounds({ showtimeId, tour, supply }) {
   const card = one("[data-rounds]");
   const list = card?.querySelector("ul");
   const parts = card?.querySelector("template")?.content;
@@ -114,9 +128,20 @@ function showRounds(tour) {
   const opening = (/** @type {Round} */ round) => (round.opensAt ? Date.parse(round.opensAt) : Number.MAX_SAFE_INTEGER);
   const rounds = tour.rounds.filter((round) => round.state !== "closed");
   rounds.sort((a, b) => Number(isAhead(a)) - Number(isAhead(b)) || opening(a) - opening(b));
-  const rows = rounds.map((round) => {
+  const timeZone = tour.dates[0]?.timeZone ?? "UTC";
+  const isRound = tour.rounds.some((round) => round.roundId === showtimeId);
+  const shown = rounds.findIndex((round) => round.roundId === (isRound ? showtimeId : tour.currentRoundId));
+  const later = rounds.slice(shown + 1).find(isAhead);
+  for (const line of all("main [data-later-round]")) {
+    line.hidden = !later;
+    if (!later) continue;
+    one("a", line)?.setAttribute("href", `/showtimes/${later.roundId}`);
+    showRound(line, later, parts, timeZone);
+  }
+  const rows = rounds.map((round, index) => {
     const row = one(`[data-round="${round.roundId}"]`, list) ?? newRow("round", round.roundId, parts);
-    showRound(row, round, parts, tour.dates[0]?.timeZone ?? "UTC");
+    const hasNothingLeft = isRound && index === shown && !isAhead(round) && isGone(supply ?? {});
+    showRound(row, hasNothingLeft ? { ...round, state: "gone" } : round, parts, timeZone);
     return row;
   });
   showRows(list, rows);
@@ -124,22 +149,25 @@ function showRounds(tour) {
   card.hidden = rows.length < 2 && !rounds[0]?.name;
 }
 
-/** @param {Tour} tour */
-export function showTour(tour) {
+/** @param {Status} status */
+export function showTour(status) {
+  const { tour } = status;
   const card = one("[data-tour]");
   const list = card?.querySelector("ul");
   const parts = card?.querySelector("template")?.content;
   if (!card || !list || !parts) return;
-  latest = tour;
+  latest = status;
   ticked ??= loadTicks(tour.tourId);
   const areWaitlistsOpen = !tour.rounds.some(isAhead);
+  const hasOneVenue = new Set(tour.dates.map((date) => date.venue)).size === 1;
   const rows = tour.dates.map((date) => {
     const row = one(`[data-date="${date.showtimeId}"]`, list) ?? newRow("date", date.showtimeId, parts);
     showDate(row, date, parts, areWaitlistsOpen);
+    one("[data-cell=venue]", row)?.toggleAttribute("hidden", hasOneVenue);
     return row;
   });
   showRows(list, rows);
-  showRounds(tour);
+  showRounds(status);
   if ((showWarnings(tour.dates) && rows.length > 0) || rows.length > 1) card.hidden = false;
   // The page of a round has a price list only while there is one date.
   if (rows.length > 1 && !tour.dates.some((date) => date.showtimeId === one("main")?.dataset.showtime)) one("[data-live=prices]")?.remove();
@@ -149,6 +177,8 @@ document.addEventListener("change", ({ target }) => {
   const id = target instanceof HTMLInputElement && target.closest("[data-date]")?.getAttribute("data-date");
   if (!id || !latest || !ticked) return;
   if (!ticked.delete(id)) ticked.add(id);
-  saveTicks(latest.tourId, ticked);
+  // A date that has ended cannot be unticked, so a new choice dismisses the notice about it.
+  ticked = new Set(latest.tour.dates.map((date) => date.showtimeId).filter((date) => ticked?.has(date)));
+  saveTicks(latest.tour.tourId, ticked);
   showTour(latest);
 });
