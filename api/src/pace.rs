@@ -57,7 +57,7 @@ mod tests {
 
     fn ticket(number: u64, state: TicketState) -> TicketView {
         TicketView {
-            showtime: ShowtimeId::new(GroupId(1), 1),
+            queue: ShowtimeId::new(GroupId(1), 1).own_queue(),
             number: TicketNumber(number),
             user: UserId(1),
             state,

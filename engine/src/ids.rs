@@ -4,7 +4,10 @@
 //! numerically and have exactly one spelling. Ids assigned by a shard carry its group in the top 16 bits and a counter
 //! below, so requests can be routed by id.
 
+mod queue;
 mod tour;
+
+pub use queue::QueueId;
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -240,11 +243,11 @@ impl fmt::Display for TicketNumber {
     }
 }
 
-/// A ticket's public id: its showtime and its number, `ticket_` and 26 characters.
+/// A ticket's public id: its queue and its number, `ticket_` and 26 characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TicketId {
-    /// The showtime whose queue issued the ticket.
-    pub showtime: ShowtimeId,
+    /// The queue that issued the ticket.
+    pub queue: QueueId,
     /// The ticket's number in that queue.
     pub number: TicketNumber,
 }
@@ -252,7 +255,7 @@ pub struct TicketId {
 impl fmt::Display for TicketId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("ticket_")?;
-        write_base32(f, u128::from(self.showtime.0), 13)?;
+        write_base32(f, u128::from(self.queue.row_key()), 13)?;
         write_base32(f, u128::from(self.number.0), 13)
     }
 }
@@ -266,7 +269,7 @@ impl FromStr for TicketId {
             let (showtime, number) = digits.split_at_checked(13)?;
             let showtime = u64::try_from(parse_base32(showtime, 13, u64::BITS)?).ok()?;
             let number = u64::try_from(parse_base32(number, 13, u64::BITS)?).ok()?;
-            Some(Self { showtime: ShowtimeId(showtime), number: TicketNumber(number) })
+            Some(Self { queue: ShowtimeId(showtime).own_queue(), number: TicketNumber(number) })
         };
         parse().ok_or(ParseIdError { prefix: "ticket", width: 26 })
     }
@@ -298,7 +301,7 @@ mod tests {
         for number in [0, 1, 31, 32, u64::MAX, 0x0007_0000_0000_002a] {
             let id = HoldId(number);
             assert_eq!(id.to_string().parse(), Ok(id));
-            let ticket = TicketId { showtime: ShowtimeId(number), number: TicketNumber(!number) };
+            let ticket = TicketId { queue: ShowtimeId(number).own_queue(), number: TicketNumber(!number) };
             assert_eq!(ticket.to_string().parse(), Ok(ticket));
             assert_eq!(RoomId(number).to_string().parse(), Ok(RoomId(number)));
         }

@@ -2,14 +2,14 @@
 
 use crate::bodies::invitation_codes::{InvitationCodeUseBody, SharedCodeBody};
 use crate::ids::InvitationCodeId;
-use vestibule_engine::{AccessCodeView, SharedCodeView, TicketId};
+use vestibule_engine::{AccessCodeView, SharedCodeView};
 
 impl InvitationCodeUseBody {
     pub fn new(code_id: InvitationCodeId, view: &AccessCodeView) -> Self {
         Self {
             code_id,
             state: code_state(view).to_owned(),
-            ticket_id: view.ticket.as_ref().map(|it| TicketId { showtime: it.showtime, number: it.number }.into()),
+            ticket_id: view.ticket.as_ref().map(|it| it.id().into()),
             position: view.ticket.as_ref().and_then(|it| it.place),
             has_hold: view.has_hold,
             is_on_waitlist: view.is_on_waitlist,

@@ -9,16 +9,14 @@ use crate::pace::{poll_after_secs, refresh_after_secs};
 use crate::since::history_name;
 use crate::time::Time;
 use crate::token::Token;
-use vestibule_engine::{
-    Method, Millis, Money, QueueState, SalePhase, SaleStatus, ShowtimeView, TicketId, TicketView, Tier,
-};
+use vestibule_engine::{Method, Millis, Money, QueueState, SalePhase, SaleStatus, ShowtimeView, TicketView, Tier};
 
 impl TicketBody {
     /// `wait` is the time until the queue opens, if known. It is used to compute the polling interval.
     pub fn new(ticket: &TicketView, wait: Option<Millis>, ticket_token: Option<String>) -> Self {
         Self {
-            ticket_id: TicketId { showtime: ticket.showtime, number: ticket.number }.into(),
-            showtime_id: ticket.showtime.into(),
+            ticket_id: ticket.id().into(),
+            showtime_id: ticket.queue.showtime().into(),
             number: ticket.number.0,
             state: ticket.state.into(),
             place: ticket.place,

@@ -76,7 +76,8 @@ async fn invite(cluster: &ClusterCalls, showtime: ShowtimeId, count: u64) {
         let unsent =
             cluster.read(GetReachable { showtime, from: 1, to: u64::MAX }).await.expect("the group answers").tickets;
         sent += unsent.len() as u64;
-        let note = |number| cluster.note_invitation(TicketId { showtime, number }, InvitationResult::Sent);
+        let note =
+            |number| cluster.note_invitation(TicketId { queue: showtime.own_queue(), number }, InvitationResult::Sent);
         futures::future::try_join_all(unsent.into_iter().map(note)).await.expect("the group answers");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }

@@ -7,7 +7,7 @@ use vestibule_engine::{BallotEntry, ChangeTour, GetBallotEntry, InvitationResult
 impl ClusterCalls {
     /// The entry that a queue ticket is, or `None` if its queue is not a ballot (linearizable read).
     pub async fn ballot_entry(&self, ticket: TicketId) -> Result<Option<Box<BallotEntry>>, CallError> {
-        if !ticket.showtime.is_round() {
+        if !ticket.queue.showtime().is_round() {
             return Ok(None);
         }
         self.read(GetBallotEntry(ticket)).await
@@ -15,7 +15,7 @@ impl ClusterCalls {
 
     /// Reports what became of a winner's invitation, so that their turn can expire. Any other ticket is ignored.
     pub async fn note_invitation(&self, ticket: TicketId, result: InvitationResult) -> Result<(), CallError> {
-        let Some(tour) = ticket.showtime.tour() else { return Ok(()) };
+        let Some(tour) = ticket.queue.showtime().tour() else { return Ok(()) };
         let change = ChangeTour { tour, change: TourChange::NoteInvitation(ticket, result) };
         self.shard_idempotent(tour.group(), ShardCommand::ChangeTour(Box::new(change))).await.map(drop)
     }

@@ -137,8 +137,8 @@ pub struct RecordBeacon {
 /// The current state of a queue ticket.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TicketView {
-    /// The showtime.
-    pub showtime: ShowtimeId,
+    /// The queue that issued it.
+    pub queue: crate::QueueId,
     /// Its number.
     pub number: TicketNumber,
     /// The buyer.
@@ -156,6 +156,13 @@ pub struct TicketView {
     pub claim_by: Option<Timestamp>,
     /// The session expiry, while the buyer is shopping.
     pub session_expires_at: Option<Timestamp>,
+}
+
+impl TicketView {
+    /// The ticket's id.
+    pub const fn id(&self) -> crate::TicketId {
+        crate::TicketId { queue: self.queue, number: self.number }
+    }
 }
 
 /// The draw data published so far.

@@ -52,10 +52,10 @@ attributes! {
         tier_choices: crate::TierChoices,
         inherited_quotas: Vec<crate::InheritedQuota>,
         /// The replaced sale under whose id the access codes are stored.
-        code_owner: Option<ShowtimeId>,
+        code_owner: Option<crate::QueueId>,
         ended_days: EndedDays,
         /// The replacements that use this sale's access codes.
-        code_sharers: std::collections::BTreeSet<ShowtimeId>,
+        code_sharers: std::collections::BTreeSet<crate::QueueId>,
         /// Only the owner of the access codes has this and the count of its orders.
         shared_code: Option<crate::SharedCode>,
         shared_code_orders: u32,

@@ -62,7 +62,7 @@ impl Shard {
         let mut areas: BTreeMap<(ShowtimeId, u16), (u32, u32)> = BTreeMap::new();
         let mut buyers: BTreeMap<(ShowtimeId, UserId), Buyer> = BTreeMap::new();
         let mut holders: BTreeMap<ShowtimeId, BTreeSet<u64>> = BTreeMap::new();
-        let owner_of = |ticket: TicketId| self.showtimes.get(&ticket.showtime)?.queue.owner(ticket.number);
+        let owner_of = |ticket: TicketId| self.showtimes.get(&ticket.queue.showtime())?.queue.owner(ticket.number);
         let mut own = |showtime, seat, state| match owners.insert((showtime, seat), state) {
             Some(_) => Err(format!("seat {} has two owners", seat.0)),
             None => Ok(()),
@@ -93,7 +93,7 @@ impl Shard {
                 area.0 = area.0.saturating_add(places);
             }
             if let Some(ticket) = ticket {
-                holders.entry(ticket.showtime).or_default().insert(ticket.number.0);
+                holders.entry(ticket.queue.showtime()).or_default().insert(ticket.number.0);
             }
             let buyer = buyers.entry((hold.showtime, hold.user)).or_default();
             buyer.taken = buyer.taken.saturating_add(count(&hold.places));

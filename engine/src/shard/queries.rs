@@ -23,7 +23,7 @@ impl Shard {
     /// Runs the first step of a query.
     pub(super) fn start_query(&self, query: &ShardQuery) -> QueryStep<Self> {
         let of = |id| self.showtimes.get(id);
-        let queue_of = |id: &ShowtimeId| self.showtimes.get(&self.queue_of(*id));
+        let queue_of = |id: &ShowtimeId| self.showtimes.get(&self.queue_of(*id).showtime());
         QueryStep::Answer(match query {
             ShardQuery::Report(id) => return self.report(*id),
             ShardQuery::Holdings(user) => {
@@ -122,7 +122,7 @@ impl Shard {
             ),
             ShardQuery::TicketOf { showtime, user } => ShardAnswer::Ticket(
                 self.showtimes
-                    .get(&self.queue_of_user(*showtime, *user))
+                    .get(&self.queue_of_user(*showtime, *user).showtime())
                     .and_then(|queue| Some(self.ticket_view(queue, queue.queue.ticket_of(*user)?))),
             ),
             ShardQuery::TicketAt { showtime, place } => ShardAnswer::Ticket(of(showtime).and_then(|showtime| {
@@ -268,7 +268,7 @@ impl Shard {
             false => showtime.queue.eta_secs(ahead, self.state.now, showtime.sale()),
         };
         TicketView {
-            showtime: showtime.id,
+            queue: showtime.queue_id(),
             number,
             user: showtime.queue.owner(number).unwrap_or_default(),
             state: if is_closed { TicketState::Closed } else { standing.state() },
@@ -364,14 +364,21 @@ impl Shard {
     /// An idle group's time stands still, so the caller's clock says whether a tier has ended.
     fn public_status(&self, showtime: &Showtime, now: Timestamp) -> PublicStatus {
         let priced = self.priced_showtime(showtime).id;
-        let queue = &self.showtimes[&self.queue_of(showtime.id)];
+        let queue = self.queue(self.queue_of(showtime.id));
         let options = self.selling_options(priced);
         let view = self.showtime_view(showtime);
         let now = now.max(self.state.now);
         let tiers = self.tier_choices_of(priced);
-        let mut status =
-            PublicStatus::new(view, self.gate_of(queue.id), self.pricing.types_of(priced), &options, tiers, now);
-        status.sale.code_owner = self.attributes.get(&showtime.id).and_then(|it| it.code_owner);
+        let mut status = PublicStatus::new(
+            view,
+            self.gate_of(queue.queue_id()),
+            self.pricing.types_of(priced),
+            &options,
+            tiers,
+            now,
+        );
+        status.sale.code_owner =
+            self.attributes.get(&showtime.id).and_then(|it| it.code_owner).map(crate::QueueId::showtime);
         status.sale.queue = queue.queue.profile();
         status.sale.pass_rules = self.pass_rules(priced);
         status.sale.folds_gmail_dots = showtime.folds_gmail_dots(self.state.rules());
@@ -382,13 +389,13 @@ impl Shard {
     /// A tour's date that is not on sale has its own state, whatever its round does.
     pub(super) fn state_of(&self, showtime: &Showtime) -> QueueState {
         match showtime.queue.head.state {
-            QueueState::Open => self.showtimes[&self.queue_of(showtime.id)].queue.head.state,
+            QueueState::Open => self.queue(self.queue_of(showtime.id)).queue.head.state,
             own => own,
         }
     }
 
     fn showtime_view(&self, showtime: &Showtime) -> ShowtimeView {
-        let round = &self.showtimes[&self.queue_of(showtime.id)];
+        let round = self.queue(self.queue_of(showtime.id));
         let queue = &round.queue;
         let is_on_sale = showtime.queue.head.state == QueueState::Open;
         let has_queue = matches!(showtime.sale().method, Method::Draw | Method::Fifo);

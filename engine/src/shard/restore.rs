@@ -66,7 +66,7 @@ impl Shard {
             if !pauses_sales || self.showtimes[&id].queue.head.state == QueueState::Closed {
                 continue;
             }
-            let queue = self.queue_of(id);
+            let queue = self.queue_of(id).showtime();
             let state = self.showtimes[&queue].queue.head.state;
             let stored = self.attributes.get_or_default(pause_owner(id));
             stored.is_also_paused_by_staff |= state == QueueState::Paused && !stored.is_paused_by_restore;
@@ -85,7 +85,7 @@ impl Shard {
         for (id, complete_until) in waiting {
             self.attributes.get_or_default(id).unannounced_restore = None;
             events.push(id, Event::ShowtimeRestored { complete_until });
-            let queue = self.queue_of(id);
+            let queue = self.queue_of(id).showtime();
             let is_paused =
                 self.is_paused_by_restore(id) && self.showtimes[&queue].queue.head.state == QueueState::Paused;
             if is_paused && paused.insert(queue) {

@@ -215,7 +215,7 @@ impl Shard {
             buyer.holds.push(id);
             showtime.live_holds += 1;
             if let Some(ticket) = self.ticket_of_hold(id, hold)
-                && let Some(queue) = self.showtimes.get_mut(&ticket.showtime)
+                && let Some(queue) = self.showtimes.get_mut(&ticket.queue.showtime())
             {
                 queue.queue.load_holder(ticket.number);
             }

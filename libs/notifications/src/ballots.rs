@@ -86,7 +86,7 @@ impl Composer {
             return Ok(None);
         };
         let Some(address) = account.confirmed().map(str::to_owned) else { return Ok(None) };
-        let round = entry.ticket.showtime;
+        let round = entry.ticket.queue.showtime();
         let link = self.url(&format!("/showtimes/{round}"));
         let booking = self.queue_facts(round, language_of(account.wishes.language), &link).await?;
         Ok(Some(Entrant { address, booking }))

@@ -155,17 +155,17 @@ impl Composer {
         id: TicketId,
     ) -> Result<Option<(TurnNotification, Timestamp)>, ComposeError> {
         let Some((ticket, contact)) =
-            self.cluster().read(GetContact { showtime: id.showtime, number: id.number }).await?.map(|it| *it)
+            self.cluster().read(GetContact { showtime: id.queue.showtime(), number: id.number }).await?.map(|it| *it)
         else {
             return Ok(None);
         };
         let Some(claim_by) = ticket.claim_by else { return Ok(None) };
         let language = language_of(contact.language);
         let link = match contact.place_code.as_str() {
-            "" => self.url(&format!("/showtimes/{}", id.showtime)),
+            "" => self.url(&format!("/showtimes/{}", id.queue.showtime())),
             code => self.url(&format!("/place/{code}")),
         };
-        let booking = self.queue_facts(id.showtime, language, &link).await?;
+        let booking = self.queue_facts(id.queue.showtime(), language, &link).await?;
         let link = link_for_sms(&link, language);
         let words = booking.words();
         let short = booking.show.title.chars().take(40).collect::<String>();

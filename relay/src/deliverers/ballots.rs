@@ -27,5 +27,5 @@ pub(super) fn invited_ticket(lane: Lane, event: &Event) -> Option<TicketId> {
 }
 
 fn ticket_of(lane: Lane) -> Option<TicketId> {
-    Some(TicketId { showtime: lane.showtime?, number: TicketNumber(lane.key) })
+    Some(TicketId { queue: lane.showtime?.own_queue(), number: TicketNumber(lane.key) })
 }

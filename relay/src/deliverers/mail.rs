@@ -171,7 +171,7 @@ impl MailDeliverer {
         if !is_needed {
             return Ok(Sent::Moot);
         }
-        let ticket = TicketId { showtime: entry.ticket.showtime, number: entry.ticket.number };
+        let ticket = entry.ticket.id();
         let cluster = self.composer.cluster();
         let Some(deadline) = self.composer.ballot_deadline(entry) else {
             cluster.note_invitation(ticket, InvitationResult::Sent).await?;

@@ -62,7 +62,7 @@ impl TurnComposer {
             }
             _ => return Ok(None),
         };
-        let ticket = TicketId { showtime, number: TicketNumber(lane.key) };
+        let ticket = TicketId { queue: showtime.own_queue(), number: TicketNumber(lane.key) };
         let Some((notification, claim_by)) = composer.turn_with_deadline(ticket).await? else { return Ok(None) };
         if claim_by - composer.now() < turn_time_left_min(length) {
             self.warn(showtime);

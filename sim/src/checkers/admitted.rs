@@ -83,7 +83,7 @@ impl Checker for Admitted {
             let Some(user) = visit.user else { continue };
             match (&visit.action, said) {
                 (HttpAction::Claim(ticket), Said::Admitted(until)) => {
-                    self.admissions.entry((ticket.showtime, user)).or_default().push(Admission {
+                    self.admissions.entry((ticket.queue.showtime(), user)).or_default().push(Admission {
                         ticket: ticket.number,
                         asked: visit.at,
                         heard: *at,
@@ -132,7 +132,7 @@ mod tests {
     #[test]
     fn detects_hold_without_admission() {
         let claim_until = |user: u128, until: u64| {
-            let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(1) };
+            let ticket = TicketId { queue: SHOWTIME.own_queue(), number: TicketNumber(1) };
             (Some(UserId(user)), HttpAction::Claim(ticket), Said::Admitted(Timestamp(until)))
         };
         let claim = |user: u128| claim_until(user, 1_000);

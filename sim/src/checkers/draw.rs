@@ -198,7 +198,7 @@ fn check_visit(
             entrants.map_or(Ok(()), |entrants| line.check_entrants(entrants))
         }
         (HttpAction::SeeReceipt(ticket), Said::Receipt(proof, place)) => {
-            let line = known(lines, ticket.showtime)?;
+            let line = known(lines, ticket.queue.showtime())?;
             let owner = ticket.number.0.checked_sub(1).and_then(|index| line.joined.get(usize::try_from(index).ok()?));
             let owner = owner.ok_or_else(|| format!("ticket {} does not exist", ticket.number))?;
             if user != Some(*owner) || proof.subject_hash != sha256(&[&owner.0.to_be_bytes()]) {
@@ -461,7 +461,7 @@ mod tests {
         draw(&DrawBundle { rounds: 9, ..(*bundle).clone() }).expect_err("too few rounds must fail");
         draw(&DrawBundle { commitment: [9; 32], ..(*bundle).clone() }).expect_err("a wrong commitment must fail");
         let receipt_of = |user, receipt: &Receipt| {
-            let action = HttpAction::SeeReceipt(TicketId { showtime, number: TicketNumber(5) });
+            let action = HttpAction::SeeReceipt(TicketId { queue: showtime.own_queue(), number: TicketNumber(5) });
             let Receipt { number, subject_hash, leaf, proof, merkle_root, place } = receipt.clone();
             let proof = Inclusion { number, subject_hash, leaf, proof, merkle_root };
             shown(user, action, Said::Receipt(Box::new(proof), Some(place)))

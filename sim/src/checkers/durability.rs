@@ -67,7 +67,7 @@ impl Durability {
         match outcome {
             Outcome::Held { hold } => drop(self.holds.insert(hold.hold, hold.user)),
             Outcome::Queued { ticket, .. } | Outcome::Claimed { ticket, .. } => {
-                self.tickets.insert((ticket.showtime, ticket.number), ticket.user);
+                self.tickets.insert((ticket.queue.showtime(), ticket.number), ticket.user);
             }
             Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. } => {
                 self.holds.insert(order.hold, order.user);

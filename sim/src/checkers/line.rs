@@ -350,7 +350,7 @@ impl Lines {
     fn holders(&self, showtime: ShowtimeId) -> BTreeSet<TicketNumber> {
         let holds = Self::sales_of(showtime, &self.dates).flat_map(|sale| self.stock.live_holds(sale));
         let tickets = holds.filter_map(|hold| self.tickets.get(&hold).copied().flatten());
-        tickets.filter(|ticket| ticket.showtime == showtime).map(|ticket| ticket.number).collect()
+        tickets.filter(|ticket| ticket.queue.showtime() == showtime).map(|ticket| ticket.number).collect()
     }
 
     /// The free seats that limit admission.
@@ -465,7 +465,8 @@ impl Lines {
                 (command, Event::SeatsHeld { hold, user, .. }) => {
                     if let Some((showtime, _, ticket)) = self.shopper(command).filter(|(_, asker, _)| asker == user) {
                         self.check_shopper(showtime, *user, ticket)?;
-                        self.tickets.insert(*hold, ticket.map(|number| TicketId { showtime, number }));
+                        self.tickets
+                            .insert(*hold, ticket.map(|number| TicketId { queue: showtime.own_queue(), number }));
                         if let Some((line, number)) = self.lines.get_mut(&showtime).zip(ticket) {
                             line.ticket(number)?.record_hold(record.at);
                         }

@@ -198,7 +198,7 @@ mod tests {
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
 
     fn seen(user: u128, number: u64, place: Option<u64>) -> (Option<UserId>, HttpAction, Said) {
-        let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(number) };
+        let ticket = TicketId { queue: SHOWTIME.own_queue(), number: TicketNumber(number) };
         let said = Said::Ticket(TicketSeen { ticket, number, state: TicketState::Waiting, place });
         (Some(UserId(user)), HttpAction::SeeTicket(ticket), said)
     }
@@ -235,7 +235,7 @@ mod tests {
 
     #[test]
     fn called_ticket_may_lack_a_position_only_until_the_next_opening() {
-        let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(1) };
+        let ticket = TicketId { queue: SHOWTIME.own_queue(), number: TicketNumber(1) };
         let called = TicketSeen { ticket, number: 1, state: TicketState::Called, place: None };
         let check = |is_reopened, secs| after_undo(is_reopened).0.ticket(&called, UserId(1), Duration::from_secs(secs));
         check(false, 60).expect("the opening is still undone");
@@ -264,7 +264,7 @@ mod tests {
             (user, HttpAction::Join(SHOWTIME), said)
         };
         let claim = |number| {
-            let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(number) };
+            let ticket = TicketId { queue: SHOWTIME.own_queue(), number: TicketNumber(number) };
             (Some(UserId(1)), HttpAction::Claim(ticket), Said::Admitted(Timestamp(9)))
         };
         check(&[join(1), join(1), claim(1), join(3), seen(1, 1, None), claim(3)]).expect("rejoining is allowed");

@@ -12,7 +12,7 @@ const COUNTER_BITS: u32 = 48;
 /// Shortens the ids in a text. Order 41 of group 1 becomes `Order(g1.41)`, queue ticket 45 becomes `Ticket(g1.1#45)`,
 /// and long random ids keep only their last digits. Timestamps become seconds since the start of the run.
 pub(crate) fn brief(text: &str) -> String {
-    const TICKET: (&str, &str, &str) = ("TicketId { showtime: Showtime(", "), number: TicketNumber(", ") }");
+    const TICKET: (&str, &str, &str) = ("TicketId { queue: Showtime(", "), number: TicketNumber(", ") }");
     let mut text = shorten(&as_numbers(text));
     while let Some((before, rest)) = text.split_once(TICKET.0)
         && let Some((showtime, rest)) = rest.split_once(TICKET.1)
@@ -116,7 +116,7 @@ mod tests {
     fn an_id_has_one_spelling() {
         let order = OrderId::new(GroupId(1), 41);
         assert_eq!(brief(&format!("{order}, {order:?}: {order}")), "Order(g1.41), Order(g1.41): Order(g1.41)");
-        let ticket = TicketId { showtime: ShowtimeId::new(GroupId(2), 1), number: TicketNumber(45) };
+        let ticket = TicketId { queue: ShowtimeId::new(GroupId(2), 1).own_queue(), number: TicketNumber(45) };
         assert_eq!(brief(&format!("{ticket} {ticket:?}")), "Ticket(g2.1#45) Ticket(g2.1#45)");
     }
 }

@@ -138,7 +138,7 @@ impl Visitor<'_> {
     async fn get_ticket(&mut self, token: &Token, ticket: TicketId) -> Option<TicketState> {
         let via = self.browser.random_gateway_choice();
         let client = self.browser.client(via);
-        let showtime = id(ticket.showtime);
+        let showtime = id(ticket.queue.showtime());
         let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let browser = &self.browser;
         let asked = client.ticket(token, &showtime, &ticket_id);
@@ -163,7 +163,7 @@ impl Visitor<'_> {
                 return true;
             }
             let via = self.browser.random_gateway_choice();
-            self.browser.get_queue(via, ticket.showtime).await;
+            self.browser.get_queue(via, ticket.queue.showtime()).await;
             self.browser.pause(100..=500).await;
         }
         false
@@ -172,7 +172,7 @@ impl Visitor<'_> {
     async fn claim(&mut self, token: &Token, ticket: TicketId) -> Option<Token> {
         let via = self.browser.random_gateway_choice();
         let client = self.browser.client(via);
-        let showtime = id(ticket.showtime);
+        let showtime = id(ticket.queue.showtime());
         let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let asked = client.claim(token, &showtime, &ticket_id);
         let read = |admission: &AdmissionGrant| Some(Said::Admitted(admission.expires_at.into()));
@@ -182,11 +182,11 @@ impl Visitor<'_> {
 
     async fn get_draw(&mut self, token: &Token, ticket: TicketId) {
         let client = self.browser.client(GatewayChoice::Any);
-        let showtime = id(ticket.showtime);
+        let showtime = id(ticket.queue.showtime());
         let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let asked = client.call(&endpoints::GET_DRAW, &showtime);
         self.browser
-            .record_call(GatewayChoice::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw)
+            .record_call(GatewayChoice::Any, None, HttpAction::SeeDraw(ticket.queue.showtime()), asked, read_draw)
             .await;
         let asked = client.call(&endpoints::GET_RECEIPT, (&showtime, &ticket_id)).token(token);
         self.browser.record_call(GatewayChoice::Any, None, HttpAction::SeeReceipt(ticket), asked, read_receipt).await;

@@ -225,7 +225,11 @@ impl Tour {
             if let Some(unsent) = self.client.query(query, true).await
                 && let Some(&number) = unsent.tickets.first()
             {
-                self.change(TourChange::NoteInvitation(TicketId { showtime, number }, InvitationResult::Sent)).await;
+                self.change(TourChange::NoteInvitation(
+                    TicketId { queue: showtime.own_queue(), number },
+                    InvitationResult::Sent,
+                ))
+                .await;
             }
         }
     }

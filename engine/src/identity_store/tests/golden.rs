@@ -73,7 +73,7 @@ let erasure = Erasure::Account(user);
         { use SecurityChange::*; format_all_variants([Password, LoginAdded, AuthenticatorAdded, AuthenticatorRemoved, PasskeyAdded, PasskeyRemoved, FactorsReset]) },
         { use SaleAudience::*; format_all_variants([Anybody, Confirmed, Invited, Provider(text()), Shop]) },
         format_all_variants([ErasureLevel::Entries, ErasureLevel::Unpaid, ErasureLevel::All]),
-        format_all_variants([ResourceId::Showtime(show), ResourceId::Ticket(TicketId { showtime: show, number: TicketNumber(7) }), ResourceId::Hold(HoldId(7)), ResourceId::Order(OrderId(7))]),
+        format_all_variants([ResourceId::Showtime(show), ResourceId::Ticket(TicketId { queue: show.own_queue(), number: TicketNumber(7) }), ResourceId::Hold(HoldId(7)), ResourceId::Order(OrderId(7))]),
         { use IdentityCommand::*; format_all_variants([
             Register(args), Change(user, AccountChange::Close), Address(key, AddressStep::Try), SetGate(show, gate.clone()), AddCodes(show, vec![7]),
             Qualify { showtime: show, user, credentials: shown, joins: false }, Adopt { former: user, heir: UserId(7), showtimes: vec![show] },

@@ -356,7 +356,7 @@ queries! {
         /// The names that a showtime's doors check, from a cursor that starts at 0.
         LeadBookers(id: ShowtimeId, from: u64) as GetLeadBookers in id.group() => LeadBookers: crate::LeadBookerPage;
         /// One entry of a ballot.
-        BallotEntry(ticket: crate::TicketId) as GetBallotEntry in ticket.showtime.group()
+        BallotEntry(ticket: crate::TicketId) as GetBallotEntry in ticket.queue.showtime().group()
             => BallotEntry: Option<Box<crate::BallotEntry>>;
         /// The sales and rounds that are scheduled to open by this time, and have not.
         Openings(until: Timestamp) as GetOpenings => Openings: Vec<crate::Opening>;

@@ -23,13 +23,13 @@ impl Shard {
         let showtime = self.showtime(args.showtime)?;
         let sale = showtime.sale();
         let queue = self.queue_of_ticket(args.showtime, args.user, args.ticket);
-        let ticket = args.ticket.map(|number| TicketId { showtime: queue, number });
+        let ticket = args.ticket.map(|number| TicketId { queue, number });
         let turn = self.live_turn(showtime, ticket, args.user)?;
         let wanted = showtime.named_places(&args.choice)?;
         self.check_may_hold(args.showtime, turn, channel)?;
         // A buyer with a queue ticket has already passed the gate. A buyer with a channel code is exempt.
         if sale.method == Method::Passthrough && channel.is_none() {
-            self.check_gate(args.showtime, args.user)?;
+            self.check_gate(queue, args.user)?;
         }
         let wanted_count = match &args.choice {
             SeatChoice::Best(best) => best.quantity,
@@ -67,7 +67,7 @@ impl Shard {
         args: &HoldWithLatestTicket,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let queue = self.showtime(self.queue_of_user(args.showtime, args.user));
+        let queue = self.showtime(self.queue_of_user(args.showtime, args.user).showtime());
         let ticket = queue.ok().and_then(|showtime| showtime.queue.ticket_of(args.user));
         self.hold_seats(&args.clone().with_ticket(ticket), events)
     }
@@ -101,10 +101,10 @@ impl Shard {
         user: UserId,
     ) -> Result<Option<TicketId>, Refusal> {
         let (Method::Draw | Method::Fifo, Some(ticket)) = (showtime.sale().method, ticket) else { return Ok(None) };
-        match standing_of(&self.showtimes[&ticket.showtime], ticket.number, user) {
+        match standing_of(self.queue(ticket.queue), ticket.number, user) {
             Ok(standing) => Ok(matches!(standing, TicketStanding::Shopping { .. }).then_some(ticket)),
             // The number may be that of an old ticket in another round.
-            Err(_) if ticket.showtime != showtime.id => Ok(None),
+            Err(_) if ticket.queue.showtime() != showtime.id => Ok(None),
             Err(refusal) => Err(refusal),
         }
     }
@@ -124,13 +124,13 @@ impl Shard {
             Method::Passthrough => false,
             Method::Draw | Method::Fifo => true,
         };
-        let queue = &self.showtimes[&turn.map_or_else(|| self.queue_of(id), |ticket| ticket.showtime)];
+        let queue = self.queue(turn.map_or_else(|| self.queue_of(id), |ticket| ticket.queue));
         if queue.id != id && showtime.queue.head.state != QueueState::Open {
             return Err(self.wrong_queue_state(id));
         }
         match queue.queue.head.state {
             QueueState::Open => {}
-            _ if self.is_paused_by_restore(id) => return Err(self.wrong_queue_state(self.queue_of(id))),
+            _ if self.is_paused_by_restore(id) => return Err(self.wrong_queue_state(self.queue_of(id).showtime())),
             QueueState::Paused if has_queue => {}
             // The buyer was admitted before the early opening was reverted.
             QueueState::Prequeue if turn.is_some() => {}

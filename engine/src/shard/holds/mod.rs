@@ -130,10 +130,10 @@ impl Shard {
         showtime.change_taken(user, |taken| taken + count(&places)).holds.push(id);
         showtime.live_holds += 1;
         if let Some(ticket) = ticket {
-            self.showtime_mut(ticket.showtime).queue.record_hold(ticket.number, now);
-            self.record_choice(ticket.showtime, ticket.number);
-            if ticket.showtime != showtime_id {
-                self.tours.hold_rounds.insert(id.counter(), ticket.showtime);
+            self.showtime_mut(ticket.queue.showtime()).queue.record_hold(ticket.number, now);
+            self.record_choice(ticket.queue.showtime(), ticket.number);
+            if ticket.queue.showtime() != showtime_id {
+                self.tours.hold_rounds.insert(id.counter(), ticket.queue);
             }
         }
         self.deadlines.insert(expires_at, Due::Hold(id));
@@ -166,7 +166,7 @@ impl Shard {
         if let Some(ticket) = self.ticket_of_hold(id, &hold)
             && self.holds_of_ticket(ticket).next().is_none()
         {
-            self.showtime_mut(ticket.showtime).queue.record_last_hold_ended(ticket.number);
+            self.showtime_mut(ticket.queue.showtime()).queue.record_last_hold_ended(ticket.number);
         }
         let is_new = id.counter() + self.state.bounds.past_holders_max > self.counters.hold;
         if self.state.rules().keeps_holders && is_new && !hold.showtime.is_rehearsal() {

@@ -8,7 +8,7 @@ use crate::row::join_u128;
 use crate::shard::Shard;
 use crate::{
     AccessCodeView, CODES_AT_ONCE_MAX, Denial, Fingerprint, HoldId, IdentityAnswer, LeaveQueue, LeaveWaitlist, OfferId,
-    OrderState, OrderView, Outcome, Refusal, SharedCodeView, ShowtimeId, UserId,
+    OrderState, OrderView, Outcome, QueueId, Refusal, SharedCodeView, ShowtimeId, UserId,
 };
 use std::collections::BTreeSet;
 
@@ -21,8 +21,8 @@ fn check_code_count(codes: &[Fingerprint]) -> Result<(), Refusal> {
 
 impl Shard {
     /// The sale under whose id a sale's access codes are stored and counted.
-    pub(super) fn code_owner(&self, id: ShowtimeId) -> ShowtimeId {
-        self.attributes.get(&id).and_then(|it| it.code_owner).unwrap_or(id)
+    pub(super) fn code_owner(&self, id: QueueId) -> QueueId {
+        self.attributes.get(&id.showtime()).and_then(|it| it.code_owner).unwrap_or(id)
     }
 
     /// The codes stay where they are, because there can be too many to move in one step.
@@ -32,26 +32,27 @@ impl Shard {
             // A tour's codes belong to its rounds.
             return Ok(());
         }
-        let owner = self.code_owner(former);
+        let id = id.own_queue();
+        let owner = self.code_owner(former.own_queue());
         if owner == self.code_owner(id) {
             return Ok(());
         }
-        let has_sharers = self.attributes.get(&id).is_some_and(|it| !it.code_sharers.is_empty());
+        let has_sharers = self.attributes.get(&id.showtime()).is_some_and(|it| !it.code_sharers.is_empty());
         if has_sharers || self.gate_view(id).codes > 0 || self.shared_code_view(id) != SharedCodeView::default() {
             return Err(Refusal::InUse);
         }
         let former_owner = self.code_owner(id);
-        self.attributes.get_or_default(former_owner).code_sharers.remove(&id);
-        self.attributes.get_or_default(owner).code_sharers.insert(id);
-        self.attributes.get_or_default(id).code_owner = Some(owner);
+        self.attributes.get_or_default(former_owner.showtime()).code_sharers.remove(&id);
+        self.attributes.get_or_default(owner.showtime()).code_sharers.insert(id);
+        self.attributes.get_or_default(id.showtime()).code_owner = Some(owner);
         Ok(())
     }
 
-    pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
+    pub(super) fn add_codes(&mut self, id: QueueId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         check_code_count(codes)?;
-        self.permanent_showtime(id)?;
+        self.permanent_showtime(id.showtime())?;
         let id = self.code_owner(id);
-        let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
+        let mut view = self.identity.gates.get(&[id.row_key()]).cloned().unwrap_or_default();
         let max = if self.state.rules().has_tours { CODES_MAX } else { CODES_MAX_BELOW_LEVEL_6 };
         check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), max + 1)?;
 
@@ -61,13 +62,13 @@ impl Shard {
                 view.codes += 1;
             }
         }
-        self.identity.gates.insert([id.0], view);
+        self.identity.gates.insert([id.row_key()], view);
         Ok(Outcome::Done)
     }
 
-    pub(super) fn withdraw_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
+    pub(super) fn withdraw_codes(&mut self, id: QueueId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         check_code_count(codes)?;
-        self.showtime(id)?;
+        self.showtime(id.showtime())?;
         let id = self.code_owner(id);
 
         for &code in codes {
@@ -75,7 +76,7 @@ impl Shard {
                 self.identity.claims.remove(key(id, code));
                 self.identity
                     .gates
-                    .get_mut([id.0])
+                    .get_mut([id.row_key()])
                     .into_iter()
                     .for_each(|view| view.codes = view.codes.saturating_sub(1));
             }
@@ -83,7 +84,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn unused_codes(&self, id: ShowtimeId, from: Fingerprint, count: u32) -> IdentityAnswer {
+    pub(super) fn unused_codes(&self, id: QueueId, from: Fingerprint, count: u32) -> IdentityAnswer {
         let id = self.code_owner(id);
         let claims = self.identity.claims.range(key(id, from)..=key(id, Fingerprint::MAX));
         let mut rest = claims.map(|(&[_, high, low], user)| (join_u128([high, low]), user.is_none()));
@@ -94,18 +95,18 @@ impl Shard {
 
     pub(super) fn release_code(
         &mut self,
-        id: ShowtimeId,
+        id: QueueId,
         code: Fingerprint,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        self.permanent_showtime(id)?;
+        self.permanent_showtime(id.showtime())?;
         let owner = self.code_owner(id);
         let holder = *self.identity.claims.get(&key(owner, code)).ok_or(Denial::NoSuchCode)?;
         let Some(holder) = holder else { return Ok(Outcome::Done) };
 
         self.keep_orders_of_code(id, code, holder);
         self.identity.claims.insert(key(owner, code), None);
-        let counts = self.identity.gates.get_or_default([owner.0]);
+        let counts = self.identity.gates.get_or_default([owner.row_key()]);
         counts.codes_used = counts.codes_used.saturating_sub(1);
         self.disqualify(id, holder);
         for (sale, user) in self.ids_of_holder(id, holder) {
@@ -118,7 +119,7 @@ impl Shard {
 
     pub(super) fn revoke_code(
         &mut self,
-        id: ShowtimeId,
+        id: QueueId,
         code: Fingerprint,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
@@ -127,31 +128,32 @@ impl Shard {
     }
 
     /// Each sale that uses the codes of sale `id`, with each id of the holder.
-    fn ids_of_holder(&self, id: ShowtimeId, holder: UserId) -> Vec<(ShowtimeId, UserId)> {
+    fn ids_of_holder(&self, id: QueueId, holder: UserId) -> Vec<(QueueId, UserId)> {
         let owner = self.code_owner(id);
         let mut sales = BTreeSet::from([owner]);
-        sales.extend(self.attributes.get(&owner).into_iter().flat_map(|it| &it.code_sharers));
+        sales.extend(self.attributes.get(&owner.showtime()).into_iter().flat_map(|it| &it.code_sharers));
         let with_ids = |sale| self.identity.linked_ids(holder).map(move |user| (sale, user));
         sales.into_iter().flat_map(with_ids).collect()
     }
 
     /// Removes the qualification of a code's former holder.
-    pub(super) fn disqualify(&mut self, id: ShowtimeId, holder: UserId) {
+    pub(super) fn disqualify(&mut self, id: QueueId, holder: UserId) {
         for (sale, user) in self.ids_of_holder(id, holder) {
             self.identity.passed.remove(key(sale, user.0));
         }
     }
 
     /// Ends a user's waitlist entry, place and holds without an order.
-    fn remove_from_sale(&mut self, id: ShowtimeId, user: UserId, events: &mut Events) {
+    fn remove_from_sale(&mut self, id: QueueId, user: UserId, events: &mut Events) {
         for entry in self.waitlist_entries_of(id, user) {
             let entry = OfferId::new(self.state.group, entry);
             self.leave_waitlist(&LeaveWaitlist { entry, user }, events).expect("the entry was just found");
         }
-        let showtime = &self.showtimes[&id];
+        let showtime = self.queue(id);
         if let Some(ticket) = showtime.queue.ticket_of(user) {
             if showtime.has_active_ticket(user) {
-                self.leave_queue(&LeaveQueue { showtime: id, user, ticket }, events).expect("the ticket is active");
+                self.leave_queue(&LeaveQueue { showtime: id.showtime(), user, ticket }, events)
+                    .expect("the ticket is active");
             } else if showtime.queue.has_missed_call(ticket) {
                 self.identity.code_marks.insert(key(id, user.0), CodeMark::Revoked);
             }
@@ -161,31 +163,32 @@ impl Shard {
         }
     }
 
-    fn holds_without_order(&self, id: ShowtimeId, user: UserId) -> Vec<HoldId> {
+    fn holds_without_order(&self, id: QueueId, user: UserId) -> Vec<HoldId> {
         let is_basket = |&hold: &HoldId| {
             self.live_hold(hold).is_some_and(|it| it.order.is_none() && self.queue_of_hold(hold, it.showtime) == id)
         };
-        self.buyer_view(&self.showtimes[&id], user).holds.into_iter().filter(is_basket).collect()
+        self.buyer_view(self.queue(id), user).holds.into_iter().filter(is_basket).collect()
     }
 
     /// The counters of the waitlist entries that a gate stands for. In a tour, that is the gate of the current round.
-    fn waitlist_entries_of(&self, id: ShowtimeId, user: UserId) -> Vec<u64> {
-        let sales = self.sales_of_queue(id).filter(|sale| sale.waitlist.has(user) && self.queue_of(sale.id) == id);
+    fn waitlist_entries_of(&self, id: QueueId, user: UserId) -> Vec<u64> {
+        let sales =
+            self.sales_of_queue(id.showtime()).filter(|sale| sale.waitlist.has(user) && self.queue_of(sale.id) == id);
         sales.filter_map(|sale| sale.waitlist.entry_of(user)).collect()
     }
 
     /// Whether staff took the code away with which this user had joined the queue.
-    pub(crate) fn has_revoked_code(&self, id: ShowtimeId, user: UserId) -> bool {
+    pub(crate) fn has_revoked_code(&self, id: QueueId, user: UserId) -> bool {
         self.identity.code_marks.get(&key(id, user.0)) == Some(&CodeMark::Revoked)
     }
 
-    pub(super) fn use_by_holder(&self, id: ShowtimeId, holder: UserId) -> AccessCodeView {
+    pub(super) fn use_by_holder(&self, id: QueueId, holder: UserId) -> AccessCodeView {
         let mut view = AccessCodeView { is_entered: true, ..AccessCodeView::default() };
         for (sale, user) in self.ids_of_holder(id, holder) {
-            let showtime = &self.showtimes[&sale];
+            let showtime = self.queue(sale);
             if let Some(ticket) = showtime.queue.ticket_of(user)
                 && (showtime.has_active_ticket(user) || showtime.queue.has_missed_call(ticket))
-                && !self.is_replaced(sale)
+                && !self.is_replaced(sale.showtime())
             {
                 view.ticket = Some(self.ticket_view(showtime, ticket));
             }
@@ -201,7 +204,7 @@ impl Shard {
         view
     }
 
-    pub(super) fn access_code(&self, id: ShowtimeId, code: Fingerprint) -> Option<AccessCodeView> {
+    pub(super) fn access_code(&self, id: QueueId, code: Fingerprint) -> Option<AccessCodeView> {
         let holder = self.identity.claims.get(&key(self.code_owner(id), code))?;
         Some(holder.map(|holder| self.use_by_holder(id, holder)).unwrap_or_default())
     }

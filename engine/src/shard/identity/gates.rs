@@ -5,7 +5,7 @@ use crate::group_state::Events;
 use crate::protocol::validation::{check_capacity, check_text};
 use crate::row::split_u128;
 use crate::shard::Shard;
-use crate::{Credentials, Denial, Gate, GateView, JoinQueue, Outcome, Refusal, SaleAudience, ShowtimeId, UserId};
+use crate::{Credentials, Denial, Gate, GateView, Outcome, QueueId, Refusal, SaleAudience, UserId};
 
 /// The maximum number of invitation codes per sale.
 pub(crate) const CODES_MAX: usize = 2_000_000;
@@ -14,68 +14,68 @@ pub(super) const CODES_MAX_BELOW_LEVEL_6: usize = 200_000;
 pub(crate) const PASSED_MAX: usize = 30_000_000;
 const PASSED_MAX_BELOW_LEVEL_6: usize = 10_000_000;
 
-pub(super) fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
+pub(super) fn key(queue: QueueId, id: u128) -> [u64; 3] {
     let [high, low] = split_u128(id);
-    [showtime.0, high, low]
+    [queue.row_key(), high, low]
 }
 
 impl Shard {
-    pub(super) fn set_gate(&mut self, id: ShowtimeId, gate: &Gate) -> Result<Outcome, Refusal> {
+    pub(super) fn set_gate(&mut self, id: QueueId, gate: &Gate) -> Result<Outcome, Refusal> {
         self.check_new_gate(id, gate)?;
 
-        let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
+        let mut view = self.identity.gates.get(&[id.row_key()]).cloned().unwrap_or_default();
         if view.gate != *gate {
             view.gate = gate.clone();
             view.version = view.version.saturating_add(1);
-            self.identity.gates.insert([id.0], view);
+            self.identity.gates.insert([id.row_key()], view);
         }
         Ok(Outcome::Done)
     }
 
-    pub(in crate::shard) fn check_new_gate(&self, id: ShowtimeId, gate: &Gate) -> Result<(), Refusal> {
+    pub(in crate::shard) fn check_new_gate(&self, id: QueueId, gate: &Gate) -> Result<(), Refusal> {
         if let SaleAudience::Provider(name) = &gate.admits {
             check_text("provider", name, 1, 40)?;
         }
-        self.permanent_showtime(id)?;
-        if self.ballot(id).is_some() {
+        self.permanent_showtime(id.showtime())?;
+        if self.ballot(id.showtime()).is_some() {
             crate::protocol::tours::check_ballot_gate(gate)?;
         }
         Ok(())
     }
 
-    pub(crate) fn gate_of(&self, id: ShowtimeId) -> Gate {
-        self.identity.gates.get(&[id.0]).map(|view| view.gate.clone()).unwrap_or_default()
+    pub(crate) fn gate_of(&self, id: QueueId) -> Gate {
+        self.identity.gates.get(&[id.row_key()]).map(|view| view.gate.clone()).unwrap_or_default()
     }
 
     /// Keeps the gate's version, so that buyers who have passed it stay eligible.
-    pub(crate) fn set_gate_of_phase(&mut self, id: ShowtimeId, gate: Gate) {
-        self.identity.gates.get_or_default([id.0]).gate = gate;
+    pub(crate) fn set_gate_of_phase(&mut self, id: QueueId, gate: Gate) {
+        self.identity.gates.get_or_default([id.row_key()]).gate = gate;
     }
 
-    pub(in crate::shard) fn gate_view(&self, id: ShowtimeId) -> GateView {
-        let stored = |id: ShowtimeId| self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
+    pub(in crate::shard) fn gate_view(&self, id: QueueId) -> GateView {
+        let stored = |id: QueueId| self.identity.gates.get(&[id.row_key()]).cloned().unwrap_or_default();
         let GateView { codes, codes_used, .. } = stored(self.code_owner(id));
         GateView { codes, codes_used, ..stored(id) }
     }
 
     pub(super) fn qualify(
         &mut self,
-        showtime: ShowtimeId,
+        queue: QueueId,
         user: UserId,
         shown: &Credentials,
         joins: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let organisation = self.showtime(showtime)?.organisation();
+        let organisation = self.showtime(queue.showtime())?.organisation();
         let join = |shard: &mut Self, events: &mut Events| match joins {
-            true => shard.enqueue_buyer(&JoinQueue { showtime, user }, true, events),
+            true => shard.enqueue_buyer(queue, user, true, events),
             false => Ok(Outcome::Done),
         };
-        let has_ticket = joins && self.showtimes[&showtime].has_active_ticket(user);
-        if has_ticket || self.check_gate(showtime, user).is_ok() {
+        let has_ticket = joins && self.queue(queue).has_active_ticket(user);
+        if has_ticket || self.check_gate(queue, user).is_ok() {
             return join(self, events);
         }
-        let view = self.identity.gates[&[showtime.0]].clone();
+        let view = self.identity.gates[&[queue.row_key()]].clone();
         let claim = match &view.gate.admits {
             SaleAudience::Anybody => Some(None),
             SaleAudience::Confirmed => shown.address.map(|address| Some(address.0)),
@@ -90,8 +90,8 @@ impl Shard {
         }
         let claim = claim.ok_or(Denial::NotEligible)?;
         let is_invited = view.gate.admits == SaleAudience::Invited;
-        let is_shared = is_invited && self.is_shared_code(showtime, claim);
-        let owner = if is_invited { self.code_owner(showtime) } else { showtime };
+        let is_shared = is_invited && self.is_shared_code(queue, claim);
+        let owner = if is_invited { self.code_owner(queue) } else { queue };
         let released = claim.filter(|&code| self.identity.released_orders.contains_key(&key(owner, code)));
         let mark = if is_shared { Some(CodeMark::Shared) } else { released.map(CodeMark::Released) };
         let claim = if is_shared { None } else { claim.map(|claim| key(owner, claim)) };
@@ -99,13 +99,13 @@ impl Shard {
         let holder = before.flatten();
         let other = holder.filter(|&other| self.identity.canonical_id(other) != self.identity.canonical_id(user));
         if is_shared {
-            self.require_shared_code_available(showtime)?;
+            self.require_shared_code_available(queue)?;
         } else if is_invited && before.is_none() {
             return Err(Denial::NoSuchCode.into());
         }
         if let Some(other) = other {
             let may_move = is_invited && self.state.rules().moves_unused_codes;
-            if !may_move || self.use_by_holder(showtime, other).is_in_use() {
+            if !may_move || self.use_by_holder(queue, other).is_in_use() {
                 return Err(Denial::Used.into());
             }
         }
@@ -114,21 +114,21 @@ impl Shard {
 
         let outcome = join(self, events)?;
         if let Some(other) = other {
-            self.disqualify(showtime, other);
+            self.disqualify(queue, other);
         }
         claim.into_iter().for_each(|claim| self.identity.claims.insert(claim, Some(user)));
-        self.identity.passed.insert(key(showtime, user.0), view.version);
-        self.identity.code_marks.set(key(showtime, user.0), mark);
+        self.identity.passed.insert(key(queue, user.0), view.version);
+        self.identity.code_marks.set(key(queue, user.0), mark);
         if before == Some(None) {
-            let counts = self.identity.gates.get_or_default([owner.0]);
+            let counts = self.identity.gates.get_or_default([owner.row_key()]);
             counts.codes_used = counts.codes_used.saturating_add(1);
         }
         Ok(outcome)
     }
 
     /// Refuses a user who has not passed the sale's gate under any of their ids, or only with a used-up shared code.
-    pub(crate) fn check_gate(&self, id: ShowtimeId, user: UserId) -> Result<(), Denial> {
-        if self.identity.gates.get(&[id.0]).is_none_or(|view| view.gate == Gate::default()) {
+    pub(crate) fn check_gate(&self, id: QueueId, user: UserId) -> Result<(), Denial> {
+        if self.identity.gates.get(&[id.row_key()]).is_none_or(|view| view.gate == Gate::default()) {
             return Ok(());
         }
         let has_passed = self.identity.linked_ids(user).any(|one| self.has_passed(id, one));
@@ -137,8 +137,8 @@ impl Shard {
     }
 
     /// Whether this one id has passed the current version of the gate.
-    pub(super) fn has_passed(&self, id: ShowtimeId, user: UserId) -> bool {
-        let version = self.identity.gates.get(&[id.0]).map(|view| &view.version);
+    pub(super) fn has_passed(&self, id: QueueId, user: UserId) -> bool {
+        let version = self.identity.gates.get(&[id.row_key()]).map(|view| &view.version);
         version.is_some() && self.identity.passed.get(&key(id, user.0)) == version
     }
 }

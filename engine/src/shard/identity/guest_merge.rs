@@ -128,13 +128,13 @@ impl Shard {
         }
         let owner = match resource {
             ResourceId::Showtime(id) => self.showtimes.get(&id).and_then(|showtime| {
-                let in_queue = |user| self.showtimes[&self.queue_of_user(id, user)].id_priority(user);
+                let in_queue = |user| self.queue(self.queue_of_user(id, user)).id_priority(user);
                 self.identity
                     .with_merged_guests(user)
                     .min_by_key(|&user| showtime.id_priority(user).min(in_queue(user)))
             }),
             ResourceId::Ticket(id) => {
-                self.showtimes.get(&id.showtime).and_then(|showtime| showtime.queue.owner(id.number))
+                self.showtimes.get(&id.queue.showtime()).and_then(|showtime| showtime.queue.owner(id.number))
             }
             ResourceId::Hold(id) => self.holder(id).map(|holder| holder.user),
             ResourceId::Order(id) => self.order(id).ok().map(|order| order.user),

@@ -4,12 +4,12 @@ use super::CodeMark;
 use super::gates::key;
 use crate::shard::Shard;
 use crate::shard::orders::address_limit::places_of;
-use crate::{Fingerprint, OrderId, OrderView, ShowtimeId, UserId};
+use crate::{Fingerprint, OrderId, OrderView, QueueId, ShowtimeId, UserId};
 use std::collections::BTreeSet;
 
 impl Shard {
     /// Call this before the holder of a code of sale `id` loses it.
-    pub(super) fn keep_orders_of_code(&mut self, id: ShowtimeId, code: Fingerprint, holder: UserId) {
+    pub(super) fn keep_orders_of_code(&mut self, id: QueueId, code: Fingerprint, holder: UserId) {
         if !self.state.rules().counts_released_orders {
             return;
         }
@@ -27,9 +27,9 @@ impl Shard {
             return 0;
         }
         let buyer = self.identity.canonical_id(user);
-        let gates: Vec<ShowtimeId> = match self.tour_of(id) {
-            Some(tour) => self.showtimes.range(tour.round_ids()).map(|round| round.id).collect(),
-            None => vec![id],
+        let gates: Vec<QueueId> = match self.tour_of(id) {
+            Some(tour) => self.showtimes.range(tour.round_ids()).map(|round| round.id.own_queue()).collect(),
+            None => vec![id.own_queue()],
         };
         let mut orders = BTreeSet::<OrderId>::new();
         for gate in gates {
@@ -51,7 +51,7 @@ impl Shard {
     /// The present holder of the released code with which an order was placed.
     pub(in crate::shard) fn next_holder_of_code(&self, order: &OrderView) -> Option<UserId> {
         let owner = self.code_owner(self.queue_of_hold(order.hold, order.showtime));
-        let mut released = self.identity.released_orders.with_prefix(&[owner.0]);
+        let mut released = self.identity.released_orders.with_prefix(&[owner.row_key()]);
         let (key, _) = released.find(|(_, orders)| orders.contains(&order.order))?;
         self.holder_of_code(key)
     }

@@ -7,17 +7,17 @@ use crate::shard::Shard;
 use crate::shard::attributes::{CountedCode, SharedCodeUse};
 use crate::shard::holds::Hold;
 use crate::{
-    Denial, Fingerprint, HoldId, OrderId, OrderView, Outcome, Refusal, SHARED_CODE_LEN_MAX, SaleAudience, SharedCode,
-    SharedCodeView, ShowtimeId, UserId,
+    Denial, Fingerprint, HoldId, OrderId, OrderView, Outcome, QueueId, Refusal, SHARED_CODE_LEN_MAX, SaleAudience,
+    SharedCode, SharedCodeView, UserId,
 };
 use std::collections::BTreeMap;
 
 impl Shard {
-    pub(super) fn set_shared_code(&mut self, id: ShowtimeId, code: Option<&SharedCode>) -> Result<Outcome, Refusal> {
+    pub(super) fn set_shared_code(&mut self, id: QueueId, code: Option<&SharedCode>) -> Result<Outcome, Refusal> {
         self.check_new_shared_code(id, code)?;
 
         let owner = self.code_owner(id);
-        let stored = self.attributes.get_or_default(owner);
+        let stored = self.attributes.get_or_default(owner.showtime());
         stored.shared_code = code.cloned();
         if let Some(&SharedCode { fingerprint, .. }) = code
             && stored.counted_code.is_none_or(|it| it.fingerprint != fingerprint)
@@ -30,7 +30,7 @@ impl Shard {
 
     pub(in crate::shard) fn check_new_shared_code(
         &self,
-        id: ShowtimeId,
+        id: QueueId,
         code: Option<&SharedCode>,
     ) -> Result<(), Refusal> {
         if let Some(code) = code {
@@ -39,31 +39,33 @@ impl Shard {
                 return Err(Refusal::out_of_bounds("maxOrders", "it is 0"));
             }
         }
-        self.permanent_showtime(id)?;
+        self.permanent_showtime(id.showtime())?;
         Ok(())
     }
 
-    pub(in crate::shard) fn shared_code_view(&self, id: ShowtimeId) -> SharedCodeView {
-        let Some(stored) = self.attributes.get(&self.code_owner(id)) else { return SharedCodeView::default() };
+    pub(in crate::shard) fn shared_code_view(&self, id: QueueId) -> SharedCodeView {
+        let Some(stored) = self.attributes.get(&self.code_owner(id).showtime()) else {
+            return SharedCodeView::default();
+        };
         SharedCodeView { code: stored.shared_code.clone(), orders: stored.shared_code_orders }
     }
 
-    pub(super) fn is_shared_code(&self, id: ShowtimeId, entered: Option<Fingerprint>) -> bool {
-        let shared = self.attributes.get(&self.code_owner(id)).and_then(|it| it.shared_code.as_ref());
+    pub(super) fn is_shared_code(&self, id: QueueId, entered: Option<Fingerprint>) -> bool {
+        let shared = self.attributes.get(&self.code_owner(id).showtime()).and_then(|it| it.shared_code.as_ref());
         shared.is_some_and(|it| Some(it.fingerprint) == entered)
     }
 
-    pub(super) fn require_shared_code_available(&self, id: ShowtimeId) -> Result<(), Denial> {
+    pub(super) fn require_shared_code_available(&self, id: QueueId) -> Result<(), Denial> {
         let SharedCodeView { code, orders } = self.shared_code_view(id);
         let is_available = code.is_some_and(|it| it.orders_max.is_none_or(|max| orders < max));
         if is_available { Ok(()) } else { Err(Denial::SharedCodeUsedUp) }
     }
 
     /// Whether the sale needs a code now, and the user has entered only the shared one.
-    pub(super) fn depends_on_shared_code(&self, id: ShowtimeId, user: UserId) -> bool {
+    pub(super) fn depends_on_shared_code(&self, id: QueueId, user: UserId) -> bool {
         let is_marked = |one: UserId| self.identity.code_marks.get(&key(id, one.0)) == Some(&CodeMark::Shared);
         let has_own_code = |one: UserId| self.has_passed(id, one) && !is_marked(one);
-        self.identity.gates.get(&[id.0]).is_some_and(|view| view.gate.admits == SaleAudience::Invited)
+        self.identity.gates.get(&[id.row_key()]).is_some_and(|view| view.gate.admits == SaleAudience::Invited)
             && self.identity.linked_ids(user).any(is_marked)
             && !self.identity.linked_ids(user).any(has_own_code)
     }
@@ -82,8 +84,8 @@ impl Shard {
     /// The order's use of its sale's present shared code, if it was placed with that code.
     fn shared_code_use(&self, order: &OrderView) -> Option<SharedCodeUse> {
         let stored = self.attributes_of(order.order)?.shared_code_use?;
-        let counted =
-            self.attributes.get(&self.code_owner(self.queue_of_hold(order.hold, order.showtime)))?.counted_code?;
+        let owner = self.code_owner(self.queue_of_hold(order.hold, order.showtime));
+        let counted = self.attributes.get(&owner.showtime())?.counted_code?;
         (order.order.counter() > counted.after_order).then_some(stored)
     }
 
@@ -107,18 +109,18 @@ impl Shard {
         }
         let owner = self.code_owner(self.queue_of_hold(order.hold, order.showtime));
         self.attributes_mut(id).shared_code_use = Some(wanted);
-        let orders = &mut self.attributes.get_or_default(owner).shared_code_orders;
+        let orders = &mut self.attributes.get_or_default(owner.showtime()).shared_code_orders;
         *orders = if wanted == SharedCodeUse::Counted { orders.saturating_add(1) } else { orders.saturating_sub(1) };
     }
 
     /// Recounts the orders of every shared code.
     pub(crate) fn audit_shared_codes(&self) -> Result<(), String> {
-        let mut counts: BTreeMap<ShowtimeId, u32> = BTreeMap::new();
+        let mut counts: BTreeMap<QueueId, u32> = BTreeMap::new();
         let orders = self.order_attributes.iter().filter_map(|(&[counter], _)| self.orders.get(counter));
         for order in orders.filter(|order| self.shared_code_use(order) == Some(SharedCodeUse::Counted)) {
             *counts.entry(self.code_owner(self.queue_of_hold(order.hold, order.showtime))).or_default() += 1;
         }
-        let stored = self.attributes.iter().map(|(&id, it)| (id, it.shared_code_orders));
+        let stored = self.attributes.iter().map(|(&id, it)| (id.own_queue(), it.shared_code_orders));
         if stored.filter(|&(_, orders)| orders > 0).eq(counts) {
             Ok(())
         } else {

@@ -496,7 +496,8 @@ impl Model {
             IdentityQuery::Acting(user, thing) => {
                 let owner = match thing {
                     ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.users_by_relevance(id, user)[0]),
-                    ResourceId::Ticket(TicketId { showtime, number }) => {
+                    ResourceId::Ticket(TicketId { queue, number }) => {
+                        let showtime = queue.showtime();
                         let index = (number.0 as usize).wrapping_sub(1);
                         self.shows.get(&showtime).and_then(|show| show.tickets.get(index)).map(|ticket| ticket.user)
                     }

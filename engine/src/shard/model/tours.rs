@@ -70,7 +70,8 @@ impl Model {
                 crate::protocol::ballots::check_ballot_turn(turn)?;
                 self.ballot_mut(tour, id)?.turn = turn;
             }
-            &TourChange::NoteInvitation(TicketId { showtime: id, number }, result) => {
+            &TourChange::NoteInvitation(TicketId { queue, number }, result) => {
+                let id = queue.showtime();
                 self.ballot_mut(tour, id)?;
                 if let Some(index) = self.shows[&id].queue_order.iter().position(|it| *it == number.0) {
                     self.note_invitation(id, index as u64 + 1, result);

@@ -21,7 +21,7 @@ impl Model {
             && show.free > 0
             && !self.ballots.contains_key(&id);
         TicketView {
-            showtime: id,
+            queue: id.own_queue(),
             number: TicketNumber(number),
             user: ticket.user,
             state: match ticket.at {

@@ -202,11 +202,11 @@ impl Shard {
     /// queue ticket, such as waitlist offers, do not keep the session open.
     pub(super) fn end_admission_if_bought(&mut self, ticket: Option<TicketId>, events: &mut Events) {
         if let Some(ticket) = ticket
-            && self.showtimes[&ticket.showtime].queue.has_bought(ticket.number)
+            && self.queue(ticket.queue).queue.has_bought(ticket.number)
             && self.holds_of_ticket(ticket).next().is_none()
             && !self.may_buy_another_date(ticket)
         {
-            self.finish_admission(ticket.showtime, ticket.number, events);
+            self.finish_admission(ticket.queue.showtime(), ticket.number, events);
         }
     }
 
@@ -286,8 +286,8 @@ impl Shard {
         let total = order.total;
         let places = order.places.clone();
         if let Some(ticket) = self.order(id).ok().and_then(|order| self.ticket_of_order(order)) {
-            self.showtime_mut(ticket.showtime).queue.mark_bought(ticket.number);
-            self.count_ballot_purchase(ticket.showtime);
+            self.showtime_mut(ticket.queue.showtime()).queue.mark_bought(ticket.number);
+            self.count_ballot_purchase(ticket.queue.showtime());
         }
         self.issue_receipt(id, total.amount, None);
         events.push(showtime, Event::SeatsPurchased { order: id, places: places.clone() });

@@ -96,9 +96,9 @@ impl Shard {
         events.push(showtime, Event::TransferAwaited { order: id, hold, pay_by });
         if let Some(ticket) = ticket {
             if self.may_buy_another_date(ticket) {
-                self.showtime_mut(ticket.showtime).queue.mark_bought(ticket.number);
+                self.showtime_mut(ticket.queue.showtime()).queue.mark_bought(ticket.number);
             } else if self.holds_of_ticket(ticket).all(|(_, hold)| hold.order.is_some()) {
-                self.finish_admission(ticket.showtime, ticket.number, events);
+                self.finish_admission(ticket.queue.showtime(), ticket.number, events);
             }
         }
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })

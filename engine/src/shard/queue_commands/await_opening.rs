@@ -15,7 +15,7 @@ impl Shard {
         let is_drawn = showtime.sale().method == Method::Draw;
         match head.state {
             // The round before it has been superseded for good.
-            _ if self.tour_of(id).is_some() => return Err(self.wrong_queue_state(self.queue_of(id))),
+            _ if self.tour_of(id).is_some() => return Err(self.wrong_queue_state(self.queue_of(id).showtime())),
             QueueState::Scheduled | QueueState::Prequeue if !head.awaits_beacon => return Ok(Outcome::Done),
             // An opening cannot be reverted after a draw, which is final, or once the scheduled time has passed.
             QueueState::Open | QueueState::Paused if !is_drawn && opens_at.is_none_or(|at| at > now) => {}
@@ -62,7 +62,7 @@ impl Shard {
                     undone.push(ticket);
                 }
                 Due::Session(_, ticket) => {
-                    if self.holds_of_ticket(TicketId { showtime: id, number: ticket }).next().is_some() {
+                    if self.holds_of_ticket(TicketId { queue: id.own_queue(), number: ticket }).next().is_some() {
                         continue;
                     }
                     let showtime = self.showtime_mut(id);

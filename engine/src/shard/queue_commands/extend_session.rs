@@ -70,7 +70,7 @@ impl Shard {
     ) -> bool {
         let showtime = &self.showtimes[&id];
         let TicketStanding::Shopping { until } = showtime.queue.standing(ticket) else { return false };
-        let holds = self.holds_of_ticket(TicketId { showtime: id, number: ticket });
+        let holds = self.holds_of_ticket(TicketId { queue: id.own_queue(), number: ticket });
         let held = holds.map(|(_, hold)| hold).filter(|hold| hold.order.is_none());
         let Some(held_until) = held.map(|hold| hold.expires_at).max() else { return false };
         if !self.state.rules().holds_keep_sessions {

@@ -2,21 +2,23 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{Denial, Event, JoinQueue, Method, Outcome, QueueState, Refusal};
+use crate::{Denial, Event, JoinQueue, Method, Outcome, QueueId, QueueState, Refusal, UserId};
 
 impl Shard {
     pub(crate) fn join_queue(&mut self, args: &JoinQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.enqueue_buyer(&JoinQueue { showtime: self.queue_of(args.showtime), ..*args }, false, events)
+        self.enqueue_buyer(self.queue_of(args.showtime), args.user, false, events)
     }
 
     /// Joins the queue. `passes_gate` is true if this command also takes the buyer through the sale's gate.
     pub(crate) fn enqueue_buyer(
         &mut self,
-        args: &JoinQueue,
+        queue: QueueId,
+        user: UserId,
         passes_gate: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let showtime = self.showtime(args.showtime)?;
+        let id = queue.showtime();
+        let showtime = self.showtime(id)?;
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {}
             Method::Passthrough => return Err(Refusal::NoLine),
@@ -24,7 +26,7 @@ impl Shard {
         }
         let rules = self.state.rules();
         let is_drawn_ballot = self.is_drawn_ballot(showtime);
-        let previous_ticket = showtime.queue.ticket_of(args.user);
+        let previous_ticket = showtime.queue.ticket_of(user);
         if let Some(number) = previous_ticket {
             let may_rejoin = rules.may_rejoin && !is_drawn_ballot && showtime.queue.standing(number).is_over();
             if !may_rejoin {
@@ -38,7 +40,7 @@ impl Shard {
         let needs_new_ticket = missed_ticket.is_none();
 
         if matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Closed) {
-            return Err(self.wrong_queue_state(args.showtime));
+            return Err(self.wrong_queue_state(id));
         }
         if is_drawn_ballot {
             return Err(Denial::BallotDrawn.into());
@@ -46,36 +48,36 @@ impl Shard {
         if needs_new_ticket && showtime.queue.head.joined >= self.state.limits.tickets_max {
             return Err(Refusal::QueueFull);
         }
-        if !passes_gate && (needs_new_ticket || self.has_revoked_code(args.showtime, args.user)) {
-            self.check_gate(args.showtime, args.user)?;
+        if !passes_gate && (needs_new_ticket || self.has_revoked_code(queue, user)) {
+            self.check_gate(queue, user)?;
         }
-        self.require_single_position(args.user, |other| showtime.has_active_ticket(other))?;
-        self.check_tour_limit(args.showtime, args.user, 1, 0)?;
+        self.require_single_position(user, |other| showtime.has_active_ticket(other))?;
+        self.check_tour_limit(id, user, 1, 0)?;
         if is_rejoining {
-            self.check_buyer_limit(showtime, args.user, 1, 0)?;
+            self.check_buyer_limit(showtime, user, 1, 0)?;
         }
 
         // Mutate and emit events.
         let now = self.state.now;
         let is_drawn = showtime.sale().method == Method::Draw || showtime.accepts_lottery_entrants(rules);
-        let queue = &mut self.showtime_mut(args.showtime).queue;
+        let queue = &mut self.showtime_mut(id).queue;
         let ticket = match missed_ticket {
             Some(ticket) => {
                 queue.requeue_after_missed_call(ticket, now);
-                events.push(args.showtime, Event::QueueReturned { ticket });
+                events.push(id, Event::QueueReturned { ticket });
                 ticket
             }
             None => {
-                let ticket = queue.join(args.user, is_drawn, now);
-                events.push(args.showtime, Event::QueueJoined { ticket, user: args.user });
+                let ticket = queue.join(user, is_drawn, now);
+                events.push(id, Event::QueueJoined { ticket, user });
                 ticket
             }
         };
-        self.schedule_step(args.showtime);
+        self.schedule_step(id);
 
         // If nobody waits and there is room, the reply shows the ticket as called already.
-        self.admit_if_due(args.showtime, events);
-        let ticket = self.ticket_view(&self.showtimes[&args.showtime], ticket);
+        self.admit_if_due(id, events);
+        let ticket = self.ticket_view(&self.showtimes[&id], ticket);
         Ok(Outcome::Queued { ticket: Box::new(ticket), joined: needs_new_ticket })
     }
 }

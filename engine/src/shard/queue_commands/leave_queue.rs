@@ -30,7 +30,7 @@ impl Shard {
             | TicketStanding::Shopping { .. } => {}
         }
 
-        let holds = self.holds_of_ticket(TicketId { showtime: args.showtime, number: args.ticket });
+        let holds = self.holds_of_ticket(TicketId { queue: args.showtime.own_queue(), number: args.ticket });
         let mut holds: Vec<HoldId> = holds.filter(|(_, hold)| hold.order.is_none()).map(|(id, _)| id).collect();
         holds.sort_unstable();
         if let TicketStanding::Called { segment, claim_by } = standing {

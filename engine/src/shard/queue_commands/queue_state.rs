@@ -17,7 +17,8 @@ impl Shard {
         let named = self.showtime(args.showtime)?;
         named.require_not_cancelled()?;
         // A tour's date is closed and reopened on its own.
-        let id = if named.queue.head.state == QueueState::Closed { named.id } else { self.queue_of(named.id) };
+        let id =
+            if named.queue.head.state == QueueState::Closed { named.id } else { self.queue_of(named.id).showtime() };
         let showtime = &self.showtimes[&id];
         showtime.require_not_cancelled()?;
         let head = &showtime.queue.head;

@@ -13,7 +13,7 @@ impl Shard {
             let reason = format!("{} bytes are not between 1 and {RANDOMNESS_LEN_MAX}", args.randomness.len());
             return Err(Refusal::out_of_bounds("randomness", reason));
         }
-        let id = self.queue_of(args.showtime);
+        let id = self.queue_of(args.showtime).showtime();
         let showtime = self.showtime(id)?;
         match &showtime.sale().beacon {
             None => return Err(Refusal::out_of_bounds("beacon", "the sale plans none")),

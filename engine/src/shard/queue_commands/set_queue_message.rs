@@ -22,7 +22,7 @@ impl Shard {
             Some(tour) => self.tour_mut(tour).message.clone_from(&args.text),
             None => self.showtime_mut(args.showtime).set_message(args.text.clone()),
         }
-        events.push(self.queue_of(args.showtime), Event::QueueMessageSet { text: args.text.clone() });
+        events.push(self.queue_of(args.showtime).showtime(), Event::QueueMessageSet { text: args.text.clone() });
         Ok(Outcome::Done)
     }
 

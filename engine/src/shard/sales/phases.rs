@@ -116,7 +116,7 @@ impl Shard {
         let _ = self.set_prices(&SetPrices { showtime: id, prices }, events);
         let _ = self.update_sale(&UpdateSale { showtime: id, patch: patch_of(&phase) }, events);
         if let Some(gate) = phase.gate {
-            self.set_gate_of_phase(id, gate);
+            self.set_gate_of_phase(id.own_queue(), gate);
         }
         events.push(id, Event::PricingChanged);
     }
@@ -130,7 +130,7 @@ impl Shard {
         let beginning = SalePhase {
             name: self.options_of(id).map(|it| it.phase_name.clone()).unwrap_or_default(),
             starts_at: sale.opens_at.unwrap_or_default(),
-            gate: has_own_queue.then(|| self.gate_of(id)),
+            gate: has_own_queue.then(|| self.gate_of(id.own_queue())),
             prices: (0..).map(CategoryId).zip(showtime.prices().iter().map(|it| it.amount)).collect(),
             seats_per_buyer_max: Some(sale.seats_per_buyer_max),
             rate_per_minute: has_own_queue.then_some(sale.admission.rate_per_minute),

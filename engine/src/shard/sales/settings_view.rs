@@ -21,7 +21,7 @@ impl Shard {
             quota_used: self.shared_options(id).quota_used.clone(),
             access_codes: self.gate_view(queue).codes,
             shared_code_orders: self.shared_code_view(queue).orders,
-            code_owner: stored.and_then(|it| it.code_owner),
+            code_owner: stored.and_then(|it| it.code_owner).map(crate::QueueId::showtime),
             has_promo_codes: self.has_promo_codes(id),
             promo_limits: stored.map(|it| it.promo_limits.clone()).unwrap_or_default(),
             ended_promo_codes: self.ended_promo_codes(id),

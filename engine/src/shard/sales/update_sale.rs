@@ -11,7 +11,7 @@ impl Shard {
         let (sale, round_sale) = self.check_sale_update(id, &args.patch)?;
 
         if let Some(sale) = round_sale {
-            self.replace_sale(self.queue_of(id), &sale, events);
+            self.replace_sale(self.queue_of(id).showtime(), &sale, events);
         }
         self.replace_sale(id, &sale, events);
         Ok(Outcome::SaleUpdated { sale: Box::new(self.sale_of(&self.showtimes[&id])) })
@@ -23,8 +23,8 @@ impl Shard {
         let queue = self.queue_of(id);
         let mut patch = patch.clone();
         let mut round_sale = None;
-        if queue != id {
-            round_sale = Some(self.check_patch(queue, &patch.take_queue_part())?);
+        if queue != id.own_queue() {
+            round_sale = Some(self.check_patch(queue.showtime(), &patch.take_queue_part())?);
         }
         Ok((self.check_patch(id, &patch)?, round_sale))
     }

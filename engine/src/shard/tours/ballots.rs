@@ -87,7 +87,7 @@ impl Shard {
         result: InvitationResult,
         events: &mut Events,
     ) -> Result<(), Refusal> {
-        let id = ticket.showtime;
+        let id = ticket.queue.showtime();
         let ballot = self.ballot_mut(tour, id)?;
         let Some((&place, _)) = ballot.unsent.iter().find(|(_, number)| **number == ticket.number) else {
             return Ok(());
@@ -106,7 +106,12 @@ impl Shard {
 
     pub(super) fn stop_waiting(&mut self, tour: TourId, id: ShowtimeId, events: &mut Events) -> Result<(), Refusal> {
         for number in self.ballot_mut(tour, id)?.reachable(0, u64::MAX).tickets {
-            self.note_invitation(tour, TicketId { showtime: id, number }, InvitationResult::Undeliverable, events)?;
+            self.note_invitation(
+                tour,
+                TicketId { queue: id.own_queue(), number },
+                InvitationResult::Undeliverable,
+                events,
+            )?;
         }
         Ok(())
     }
@@ -174,8 +179,8 @@ impl Shard {
     }
 
     pub(in crate::shard) fn ballot_entry(&self, ticket: TicketId) -> Option<BallotEntry> {
-        let ballot = self.ballot(ticket.showtime)?;
-        let round = &self.showtimes[&ticket.showtime];
+        let ballot = self.ballot(ticket.queue.showtime())?;
+        let round = self.queue(ticket.queue);
         let account = self.identity.canonical_id(round.queue.owner(ticket.number)?);
         let view = self.ticket_view(round, ticket.number);
         let awaits_invitation = view.place.is_some_and(|place| ballot.unsent.contains_key(&place));

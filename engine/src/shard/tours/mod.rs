@@ -21,8 +21,8 @@ use crate::protocol::validation::check_capacity;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    ChangeTour, CreateShowtime, Event, NewRound, OrganisationId, Outcome, QueueState, REHEARSAL_LIFE_MAX, Refusal,
-    ShowtimeId, TOUR_ROUNDS_MAX, TourChange, TourId, TourLimit,
+    ChangeTour, CreateShowtime, Event, NewRound, OrganisationId, Outcome, QueueId, QueueState, REHEARSAL_LIFE_MAX,
+    Refusal, ShowtimeId, TOUR_ROUNDS_MAX, TourChange, TourId, TourLimit,
 };
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +30,7 @@ use serde::{Deserialize, Serialize};
 pub(super) struct Tours {
     pub(super) all: StoredMap<TourId, Tour>,
     /// The round of the queue ticket of each live or ordered hold on a tour's date, by hold counter.
-    pub(super) hold_rounds: Table<ShowtimeId>,
+    pub(super) hold_rounds: Table<QueueId>,
     pub(super) ballots: StoredMap<ShowtimeId, ballots::Ballot>,
 }
 
@@ -57,12 +57,17 @@ impl Shard {
         if id.is_round() { self.tour_of(id) } else { None }
     }
 
-    /// The showtime whose queue and gate stand for this one: a tour's current round for its dates.
-    pub(super) fn queue_of(&self, id: ShowtimeId) -> ShowtimeId {
+    /// The queue in which the buyers of a showtime wait: a tour's current round for its dates.
+    pub(super) fn queue_of(&self, id: ShowtimeId) -> QueueId {
         match self.tour_of_date(id) {
-            Some(tour) if self.showtimes.contains_key(&id) => self.current_round(tour),
-            _ => id,
+            Some(tour) if self.showtimes.contains_key(&id) => self.current_round(tour).own_queue(),
+            _ => id.own_queue(),
         }
+    }
+
+    /// The showtime that stores a queue, which must exist.
+    pub(super) fn queue(&self, id: QueueId) -> &Showtime {
+        &self.showtimes[&id.showtime()]
     }
 
     /// The showtimes whose seats a queue sells: a tour's dates for its rounds.
@@ -249,7 +254,7 @@ impl Shard {
         {
             return Err(format!("the round of the ballot {id} is missing"));
         }
-        match self.tours.hold_rounds.iter().find(|(_, round)| self.tour_of_round(**round).is_none()) {
+        match self.tours.hold_rounds.iter().find(|(_, round)| self.tour_of_round(round.showtime()).is_none()) {
             Some((counter, _)) => Err(format!("the round of hold {counter} is missing")),
             None => Ok(()),
         }

@@ -10,7 +10,7 @@ use crate::{
 impl Shard {
     /// The settings that apply to a showtime's buyers.
     pub(in crate::shard) fn sale_of(&self, showtime: &Showtime) -> Sale {
-        showtime.sale().with_queue_of(self.showtimes[&self.queue_of(showtime.id)].sale())
+        showtime.sale().with_queue_of(self.queue(self.queue_of(showtime.id)).sale())
     }
 
     /// The showtime whose prices a status shows. A round has those of its date if only one is on sale.
@@ -82,7 +82,7 @@ impl Shard {
             name: name.to_owned(),
             state: live.map_or(QueueState::Closed, |it| it.queue.head.state),
             is_superseded: live.is_none() && self.showtimes[&round].is_superseded(),
-            gate: self.gate_of(round),
+            gate: self.gate_of(round.own_queue()),
             prequeue_at: live.and_then(|it| it.sale().prequeue_at),
             opens_at: live.and_then(|it| it.sale().opens_at),
             ballot: self.ballot_status(round),

@@ -78,7 +78,7 @@ impl Shard {
     fn is_waitlist_open(&self, id: ShowtimeId) -> bool {
         let showtime = &self.showtimes[&id];
         let settings = self.waitlist_records.settings_of(id);
-        self.showtimes[&self.queue_of(id)].queue.waiting() == 0
+        self.queue(self.queue_of(id)).queue.waiting() == 0
             || showtime.is_sold_out()
             || settings.has_sold_out
             || settings.terms.is_some_and(|terms| terms.is_open)

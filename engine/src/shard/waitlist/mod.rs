@@ -211,7 +211,7 @@ impl Shard {
             return Err(Refusal::WaitlistNotOpen);
         }
         let queue = self.queue_of(args.showtime);
-        if !self.showtimes[&queue].has_active_ticket(args.user) {
+        if !self.queue(queue).has_active_ticket(args.user) {
             self.check_gate(queue, args.user)?;
         }
         self.require_single_position(args.user, |other| showtime.waitlist.has(other))?;

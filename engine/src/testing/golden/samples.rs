@@ -73,7 +73,7 @@ fn order() -> Box<OrderView> {
 
 fn ticket() -> TicketView {
     TicketView {
-        showtime: SHOWTIME,
+        queue: SHOWTIME.own_queue(),
         number: TICKET,
         user: USER,
         state: TicketState::Shopping,

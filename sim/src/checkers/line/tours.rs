@@ -43,7 +43,7 @@ impl Lines {
     pub(super) fn note_invitation(&mut self, now: Timestamp, reported: &CommandResult) {
         if let Some(ShardCommand::ChangeTour(request)) = accepted_command(reported)
             && let TourChange::NoteInvitation(ticket, _) = request.change
-            && let Some(ballot) = self.lines.get_mut(&ticket.showtime).and_then(|line| line.ballot.as_mut())
+            && let Some(ballot) = self.lines.get_mut(&ticket.queue.showtime()).and_then(|line| line.ballot.as_mut())
         {
             ballot.sent_at.entry(ticket.number).or_insert(now);
         }

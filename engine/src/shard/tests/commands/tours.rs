@@ -90,7 +90,7 @@ fn random_ballot_change(dice: &mut SeededRng, model: &Model, round: ShowtimeId) 
     match dice.below(12) {
         0 => TourChange::StopWaiting(round),
         1 => TourChange::SetBallotTurn(round, Millis(dice.pick(&[0, 2_000, 20_000]))),
-        _ => TourChange::NoteInvitation(TicketId { showtime: round, number: dice.pick(&unsent) }, result),
+        _ => TourChange::NoteInvitation(TicketId { queue: round.own_queue(), number: dice.pick(&unsent) }, result),
     }
 }
 
@@ -103,7 +103,7 @@ pub(super) fn entries() -> Vec<Entry> {
         TourChange::AddRound(parse_round(&["draw", "opens=9000s", "ballot=600s"])),
         TourChange::SetBallotTurn(TOUR.round(1), Millis(9)),
         TourChange::NoteInvitation(
-            TicketId { showtime: TOUR.round(1), number: TicketNumber(2) },
+            TicketId { queue: TOUR.round(1).own_queue(), number: TicketNumber(2) },
             InvitationResult::Sent,
         ),
         TourChange::StopWaiting(TOUR.round(1)),
@@ -121,7 +121,8 @@ pub(super) fn entries() -> Vec<Entry> {
                     "limit" => TourChange::SetLimit(parse_limit(rest)),
                     "rename" => TourChange::RenameRound(showtime, rest.join(" ")),
                     "sent" | "bounced" => {
-                        let ticket = TicketId { showtime, number: TicketNumber(rest[0].parse().unwrap()) };
+                        let ticket =
+                            TicketId { queue: showtime.own_queue(), number: TicketNumber(rest[0].parse().unwrap()) };
                         let result =
                             if words[0] == "sent" { InvitationResult::Sent } else { InvitationResult::Undeliverable };
                         TourChange::NoteInvitation(ticket, result)

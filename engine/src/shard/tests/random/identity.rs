@@ -44,7 +44,7 @@ impl MachineAndModel {
         for number in 1..=6 {
             let user = UserId(number.into());
             queries.extend([IdentityQuery::Traces(user), IdentityQuery::Account(account_id(user.0 - 1))]);
-            let ticket = ResourceId::Ticket(TicketId { showtime: showtimes[0], number: TicketNumber(number) });
+            let ticket = ResourceId::Ticket(TicketId { queue: showtimes[0].own_queue(), number: TicketNumber(number) });
             let things =
                 [ticket, ResourceId::Hold(HoldId::new(GROUP, number)), ResourceId::Order(OrderId::new(GROUP, number))];
             queries.extend(
