@@ -107,10 +107,10 @@ pub use limits::fixed_limit;
 pub use machine::{Loader, QueryContinuation, QueryStep, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use protocol::{
-    accounting::*, ballots::*, buyers::*, catalogue::*, changes::*, checkout::*, cluster::*, command::*, contact::*,
-    counter::*, drafts::*, envelope::*, event::*, group::*, holds::*, identity::*, jobs::*, keys::*, movements::*,
-    notifications::*, options::*, order_records::*, orders::*, outcome::*, pass::*, pass_terms::*, patch::*,
-    payments::*, pictures::*, places::*, price_list::*, pricing::*, public_status::*, query::*, refusal::*,
+    accounting::*, ballots::*, buyers::*, catalogue::*, chances::*, changes::*, checkout::*, cluster::*, command::*,
+    contact::*, counter::*, drafts::*, envelope::*, event::*, group::*, holds::*, identity::*, jobs::*, keys::*,
+    movements::*, notifications::*, options::*, order_records::*, orders::*, outcome::*, pass::*, pass_terms::*,
+    patch::*, payments::*, pictures::*, places::*, price_list::*, pricing::*, public_status::*, query::*, refusal::*,
     rehearsal::*, relays::*, reports::*, rooms::*, sale::*, sales::*, schedule::*, seats::*, settings::*, shops::*,
     showtime_settings::*, tax::*, tours::*, transaction::*, typed_query::*, users::*, waiting_room::*, waitlist::*,
 };

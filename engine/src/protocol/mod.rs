@@ -5,6 +5,7 @@ pub(crate) mod accounting;
 pub(crate) mod ballots;
 pub(crate) mod buyers;
 pub(crate) mod catalogue;
+pub(crate) mod chances;
 pub(crate) mod changes;
 pub(crate) mod checkout;
 pub(crate) mod cluster;
