@@ -4,6 +4,7 @@
 //! all dates sell out, while `faults` stops nodes. Then every place is checked, and the backup is replayed (`backup`).
 
 mod backup;
+mod chances;
 mod direct;
 mod faults;
 mod page_buyer;
@@ -18,6 +19,7 @@ use super::{PAUSE, arrive, costs, draw_delays, start_gateways};
 use crate::crowd::HEADING;
 use crate::processes::{Nodes, capture_output};
 use backup::Shipper;
+use chances::Calibration;
 use clap::Args;
 use direct::DirectEntrants;
 use prediction::Prediction;
@@ -123,7 +125,9 @@ pub(crate) async fn run(args: &Sizes) {
         timeline.mark("sold out");
         shuffle
     };
-    let (shuffle, added, ()) = tokio::join!(sell, add_date, faults::run(&mut nodes, &sale, &timeline));
+    let measure = Calibration::measure(&organiser, &sale);
+    let (shuffle, added, calibration, ()) =
+        tokio::join!(sell, add_date, measure, faults::run(&mut nodes, &sale, &timeline));
     let at_end_of_sale = timeline.usage();
     sale.end();
     let entrants = browsers.await.expect("every browser succeeds");
@@ -138,6 +142,7 @@ pub(crate) async fn run(args: &Sizes) {
     timeline.write(&verify_draw(&nodes, &organiser, &sale).await);
     let dates = [dates, vec![added]].concat();
     timeline.write(&check_books(&organiser, &sale, &dates, &direct.queue_report().await, args).await);
+    timeline.write(&calibration.check());
     direct.check_places(&shuffle).await;
     timeline.write(&format!("All {} direct entrants have the place that the draw gave them.", args.direct));
 
