@@ -212,7 +212,7 @@ pub struct Rules {
     pub audits_scanners: bool,
     /// Replacing a sale, or cancelling a closed one, ends its waitlist at once. Without this rule, it stays for ever if the
     /// queue has called nobody.
-    pub ends_replaced_waitlists: bool,
+    pub ends_abandoned_waitlists: bool,
     /// A place without a chosen ticket type gets the current tier. Without this rule it has the full price.
     pub applies_tiers: bool,
     /// A phase that begins is remembered, so that a copy of the sale can have it too.
@@ -229,6 +229,11 @@ pub struct Rules {
     pub repeats_confirmations: bool,
     /// Registrations and changes of address have their own email quota, apart from magic links and password resets.
     pub separates_email_quotas: bool,
+    /// A tour's waitlists follow the draw. Every waitlist follows the supply, the limit per address and ended days, and skips
+    /// an entry whose buyer has another offer. Without this rule, such an entry can end.
+    pub ranks_waitlists: bool,
+    /// The email address of an ended waitlist entry is kept until a relay can have told its buyer.
+    pub emails_ended_entries: bool,
 }
 
 impl Rules {
@@ -321,7 +326,7 @@ impl Rules {
             counts_released_orders: is_seventh,
             ties_keys_to_members: is_seventh,
             audits_scanners: is_seventh,
-            ends_replaced_waitlists: is_seventh,
+            ends_abandoned_waitlists: is_seventh,
             applies_tiers: is_seventh,
             keeps_past_phases: is_seventh,
             pins_replacements: is_seventh,
@@ -330,6 +335,8 @@ impl Rules {
             corrects_unconfirmed_addresses: is_seventh,
             repeats_confirmations: is_seventh,
             separates_email_quotas: is_seventh,
+            ranks_waitlists: is_seventh,
+            emails_ended_entries: is_seventh,
         }
     }
 

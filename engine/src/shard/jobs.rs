@@ -59,7 +59,7 @@ impl Shard {
             ShowtimeChange::PromoCode(promo, uses) => self.inherit_promo_uses(id, &promo.code, *uses),
             ShowtimeChange::Replace => {
                 self.attributes.get_or_default(id).is_replaced = true;
-                if self.state.rules().ends_replaced_waitlists {
+                if self.state.rules().ends_abandoned_waitlists {
                     self.expire_waiting_entries(id, events);
                 }
                 self.schedule_step(id);

@@ -50,7 +50,7 @@ impl Shard {
         self.close_queue(&CloseQueue { showtime: id }, events)?;
         self.begin_waitlist_notice(id);
         events.push(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
-        if was_closed && self.state.rules().ends_replaced_waitlists {
+        if was_closed && self.state.rules().ends_abandoned_waitlists {
             self.expire_waiting_entries(id, events);
             self.schedule_step(id);
         }
