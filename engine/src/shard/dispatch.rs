@@ -2,6 +2,7 @@
 
 use super::Shard;
 use super::payments::transfers::Pairing;
+use super::waitlist::entry::EntryKind;
 use crate::group_state::Events;
 use crate::{Outcome, Refusal, ShardCommand};
 
@@ -31,7 +32,7 @@ impl Shard {
             ShardCommand::RecordRefund(args) => self.record_refund(args, events),
             ShardCommand::BlockSeats(args) => self.block_seats(args, events),
             ShardCommand::UnblockSeats(args) => self.unblock_seats(args, events),
-            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args, true, events),
+            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args, EntryKind::Immediate, None, events),
             ShardCommand::LeaveWaitlist(args) => self.leave_waitlist(args, events),
             ShardCommand::RecordBeacon(args) => self.record_beacon(args, events),
             ShardCommand::SetLimits(args) => self.state.set_limits(args, events),
@@ -92,7 +93,8 @@ impl Shard {
             ShardCommand::ReverseEntry(args) => self.reverse_or_recall(args, false, events),
             ShardCommand::ParkRefund(args) => self.park_refund(args),
             ShardCommand::SetWaitlistTerms(args) => self.set_waitlist_terms(args),
-            ShardCommand::EnterWaitlist(args) => self.enter_waitlist(args, events),
+            ShardCommand::EnterWaitlist(args) => self.enter_waitlist(args, EntryKind::Ordinary, events),
+            ShardCommand::RequestWheelchairSpace(args) => self.enter_waitlist(args, EntryKind::Wheelchair, events),
             ShardCommand::RecordScans(args) => self.record_scans(args, events),
             ShardCommand::TransferPass(args) => self.transfer_pass(args, events),
             ShardCommand::AcceptPassTransfer(args) => self.accept_pass_transfer(args, events),

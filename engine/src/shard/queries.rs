@@ -164,6 +164,11 @@ impl Shard {
             &ShardQuery::WaitlistEntryOf { showtime, user } => {
                 ShardAnswer::WaitlistEntry(self.waitlist_entry_of(showtime, user).map(Box::new))
             }
+            ShardQuery::WaitlistRank(id) => ShardAnswer::WaitlistRank(self.waitlist_rank(*id)),
+            ShardQuery::WaitlistChoices(id) => ShardAnswer::WaitlistChoices(self.waitlist_choices(*id)),
+            ShardQuery::EndedWaitlistEntry(id) => {
+                ShardAnswer::EndedWaitlistEntry(self.ended_waitlist_entry(*id).map(Box::new))
+            }
             ShardQuery::WaitlistOffers(after) => ShardAnswer::WaitlistOffers(self.waitlist_offers(*after)),
             ShardQuery::AddressRecords(address) => ShardAnswer::AddressRecords(crate::AddressRecords {
                 orders: self.linked_orders_of(*address),

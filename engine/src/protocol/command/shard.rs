@@ -245,6 +245,11 @@ pub enum ShardCommand {
     /// Like [`BookStatementLine`](crate::BookStatementLine), but the line is a payment of its own even if staff have
     /// recorded a transfer of the same amount by hand.
     BookSeparateTransfer(Box<crate::BookStatementLine>),
+    /// Like [`EnterWaitlist`], but for one wheelchair space with adjacent seats for companions. The quantity counts both.
+    ///
+    /// The buyer needs a place in the queue, or in a tour's last round, and is otherwise refused with
+    /// [`NoSuchTicket`](crate::Refusal::NoSuchTicket). Spaces are offered whenever that queue has nothing open.
+    RequestWheelchairSpace(Box<EnterWaitlist>),
 }
 
 impl ShardCommand {
@@ -256,9 +261,10 @@ impl ShardCommand {
     /// The permanent state that the command adds, unless it is a retry: a queue ticket, contact, account or picture.
     pub fn growth(&self) -> Option<Growth> {
         match self {
-            Self::JoinQueue(_) | Self::EnterWaitlist(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => {
-                Some(Growth::Line)
-            }
+            Self::JoinQueue(_)
+            | Self::EnterWaitlist(_)
+            | Self::RequestWheelchairSpace(_)
+            | Self::PutContact(PutContact { contact: Some(_), .. }) => Some(Growth::Line),
             Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
             Self::Identity(args) => args.growth(),
             _ => None,
@@ -429,7 +435,9 @@ impl ShardCommand {
             | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
             Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
             Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
-            Self::ChangeSettings(_) | Self::BookSeparateTransfer(_) => (Sender::Any, Needs::level(7)),
+            Self::ChangeSettings(_) | Self::BookSeparateTransfer(_) | Self::RequestWheelchairSpace(_) => {
+                (Sender::Any, Needs::level(7))
+            }
         }
     }
 }

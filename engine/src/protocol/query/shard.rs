@@ -386,6 +386,14 @@ queries! {
             => BookedReceipts(page, next): (Vec<crate::BookedReceipt>, Option<OrderId>) = (page, next);
         /// What a showtime has lost to disputes and to refunds made at the provider, in minor units.
         Withdrawn(id: ShowtimeId) as GetWithdrawn in id.group() => Withdrawn: i64;
+        /// What decides the turn of a waitlist entry.
+        WaitlistRank(id: OfferId) as GetWaitlistRank in id.group() => WaitlistRank: Option<crate::WaitlistRank>;
+        /// What buyers can ask a waitlist for.
+        WaitlistChoices(id: ShowtimeId) as GetWaitlistChoices in id.group()
+            => WaitlistChoices: Option<crate::WaitlistChoices>;
+        /// Why a waitlist entry has ended, and whom to tell.
+        EndedWaitlistEntry(id: OfferId) as GetEndedWaitlistEntry in id.group()
+            => EndedWaitlistEntry: Option<Box<crate::EndedWaitlistEntry>>;
     }
 }
 
@@ -666,4 +674,10 @@ pub enum ShardAnswer {
     BookedReceipts(Vec<crate::BookedReceipt>, Option<OrderId>),
     /// The answer to [`ShardQuery::Withdrawn`].
     Withdrawn(i64),
+    /// The answer to [`ShardQuery::WaitlistRank`].
+    WaitlistRank(Option<crate::WaitlistRank>),
+    /// The answer to [`ShardQuery::WaitlistChoices`].
+    WaitlistChoices(Option<crate::WaitlistChoices>),
+    /// The answer to [`ShardQuery::EndedWaitlistEntry`].
+    EndedWaitlistEntry(Option<Box<crate::EndedWaitlistEntry>>),
 }
