@@ -68,6 +68,7 @@ attributes! {
         ended_promo_codes: BTreeMap<String, Timestamp>,
         /// See [`ShowtimeChange::FormerSales`](crate::ShowtimeChange::FormerSales). It includes their own former sales.
         former_sales: std::collections::BTreeSet<ShowtimeId>,
+        waitlist_ranking: Option<WaitlistRanking>,
     }
 }
 
@@ -152,6 +153,14 @@ pub(super) struct WaitlistNotice {
     pub(super) due_at: Timestamp,
     /// The buyer with whom the batch begins.
     pub(super) from: UserId,
+}
+
+/// The round whose places order the waitlist of a tour's date.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct WaitlistRanking {
+    pub(super) round: crate::QueueId,
+    /// The buyer with whom the next batch begins. `None` once all entries have their places.
+    pub(super) next: Option<UserId>,
 }
 
 /// A showtime's exception from its organisation's tax terms.

@@ -39,6 +39,7 @@ impl Shard {
         self.audit_tours()?;
         self.audit_holds()?;
         self.audit_waitlists()?;
+        self.audit_offers(|_| true)?;
         self.audit_waitlist_records()?;
         self.audit_passes()?;
         self.audit_pricing()?;

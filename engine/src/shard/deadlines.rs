@@ -49,6 +49,8 @@ pub(crate) enum Due {
     WaitlistNotice(ShowtimeId),
     /// Withheld entry codes appear, or the next batch of their holders is told.
     CodeRelease(ShowtimeId),
+    /// The email address of an ended waitlist entry is erased. The number is the entry's counter.
+    EndedEntry(u64),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

@@ -139,7 +139,7 @@ pub struct Shard {
     deadlines: Deadlines,
     /// Showtimes in which places became free during the current command.
     freed: BTreeSet<ShowtimeId>,
-    /// How many more waitlist offers the current step may make.
+    /// How many more waitlist entries the current step may rank, skip or serve.
     offers_left: usize,
     /// Events of the current command.
     events: Events,
@@ -254,6 +254,9 @@ impl Shard {
         if rules.withholds_ended_days && !before.withholds_ended_days {
             self.start_withholding_ended_days();
         }
+        if rules.ranks_waitlists && !before.ranks_waitlists {
+            self.start_ranking_waitlists();
+        }
         // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
         if level_before < 3 && rules != before {
             for id in self.showtimes.keys().copied().collect::<Vec<_>>() {
@@ -320,6 +323,7 @@ impl Shard {
                 Due::WaitlistNotice(showtime) => self.inform_waitlist_batch(showtime, &mut events),
                 Due::Phase(showtime) => self.begin_next_phase(showtime, &mut events),
                 Due::EntryEnd(showtime) => self.end_entry_day(showtime),
+                Due::EndedEntry(counter) => self.expire_ended_entry(counter),
                 Due::Invoice(order) => self.expire_invoice(order),
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),

@@ -79,6 +79,9 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xc3, tours.ballots),
     table!(0xd0, identity.released_orders),
     table!(0xd1, sale_changes),
+    table!(0xdc, waitlist_records.priorities),
+    table!(0xdd, waitlist_records.used_places),
+    table!(0xde, waitlist_records.ended),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE
@@ -242,7 +245,8 @@ impl Shard {
             entry
                 .check(showtime)
                 .map_err(|reason| corrupt_state(format!("entry {counter} of the waitlist: {reason}")))?;
-            showtime.waitlist.add(counter, entry, showtime.taken_by(entry.user));
+            let priority = self.waitlist_records.priorities.get(counter).copied().unwrap_or_default();
+            showtime.waitlist.add(counter, entry, priority, showtime.taken_by(entry.user));
         }
         self.older_payments.finish_load();
         self.transactions.finish_load();
@@ -274,6 +278,7 @@ impl Shard {
             .deadlines()
             .chain(self.purges.deadlines())
             .chain(self.waitlist_notice_deadlines())
+            .chain(self.ended_entry_deadlines())
             .chain(self.phase_deadlines())
             .chain(self.code_release_deadlines())
             .chain(self.entry_end_deadlines());
