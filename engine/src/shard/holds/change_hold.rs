@@ -90,6 +90,7 @@ impl Shard {
         let hold = self.holds.get_mut(hold_id.counter()).expect("the caller found the hold");
         hold.places = places;
         hold.total = total;
+        self.resume_entries_skipped_for(hold_id);
         if removed != Places::default() {
             self.freed.insert(id);
         }

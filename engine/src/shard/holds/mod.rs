@@ -10,8 +10,8 @@ use super::deadlines::Due;
 use super::seat_state::BlockId;
 use crate::group_state::Events;
 use crate::{
-    Event, HoldId, HoldView, Holder, Millis, Money, OfferId, OrderId, Places, Refusal, SeatId, SeatList, SeatState,
-    ShowtimeId, TicketId, TicketNumber, Timestamp, UserId,
+    EntryEnding, Event, HoldId, HoldView, Holder, Millis, Money, OfferId, OrderId, Places, Refusal, SeatId, SeatList,
+    SeatState, ShowtimeId, TicketId, TicketNumber, Timestamp, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -158,6 +158,7 @@ impl Shard {
     /// Removes a hold, its deadline and its entry in the buyer's list. Its places stay as they are.
     pub(super) fn close_hold(&mut self, id: HoldId) -> Hold {
         let hold = self.holds.remove(id.counter()).expect("the caller found the hold");
+        self.resume_entries_skipped_for(id);
         let due = hold.order.map_or(Due::Hold(id), Due::Order);
         self.deadlines.remove(hold.expires_at, due);
         let showtime = self.showtime_mut(hold.showtime);
@@ -211,7 +212,7 @@ impl Shard {
         let hold = self.free_hold(id);
         events.push(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
         self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
-        self.end_offer(hold.offer, |entry, user| Event::WaitlistLeft { entry, user }, events);
+        self.end_offer(hold.offer, EntryEnding::Left, events);
         self.end_admission_if_bought(self.ticket_of_hold(id, &hold), events);
         self.tours.hold_rounds.remove(id.counter());
     }
@@ -223,7 +224,7 @@ impl Shard {
         let hold = self.free_hold(id);
         events.push(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
         self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
-        self.end_offer(hold.offer, |entry, user| Event::WaitlistExpired { entry, user }, events);
+        self.end_offer(hold.offer, EntryEnding::OfferExpired, events);
         self.end_admission_if_bought(self.ticket_of_hold(id, &hold), events);
         self.tours.hold_rounds.remove(id.counter());
     }

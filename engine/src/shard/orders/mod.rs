@@ -287,6 +287,7 @@ impl Shard {
         let places = order.places.clone();
         if let Some(ticket) = self.order(id).ok().and_then(|order| self.ticket_of_order(order)) {
             self.showtime_mut(ticket.queue.showtime()).queue.mark_bought(ticket.number);
+            self.use_place(ticket, user);
             self.count_ballot_purchase(ticket.queue.showtime());
         }
         self.issue_receipt(id, total.amount, None);

@@ -99,7 +99,7 @@ impl Shard {
 
         let user = order.user;
         events.push(order.showtime, Event::OrderPlaced { order: id, user, places: order.places, total, pay_by });
-        self.end_offer(offer, |entry, user| Event::WaitlistAccepted { entry, user }, events);
+        self.accept_offer(offer, events);
         Ok(id)
     }
 }

@@ -56,6 +56,12 @@ impl Queue {
         self.ticket(number).is_some_and(|ticket| ticket.flag() == Flag::ShoppingBought)
     }
 
+    /// Whether the ticket has bought in its session, or was abandoned. Unlike its state, this needs no position.
+    pub(crate) fn has_bought_or_left(&self, number: TicketNumber) -> bool {
+        self.ticket(number)
+            .is_some_and(|ticket| !matches!(ticket.flag(), Flag::Queued | Flag::Shopping | Flag::Expired))
+    }
+
     /// Ends a session in which something was bought.
     pub(crate) fn finish(&mut self, number: TicketNumber) {
         self.end_session(number, Flag::Done);
