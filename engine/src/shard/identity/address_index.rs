@@ -140,7 +140,9 @@ impl Shard {
                 last = Some(organisation);
             }
         }
-        let showtimes = self.contacts_of_address(address).filter_map(|(showtime, _)| self.showtimes.get(&showtime));
+        let ids =
+            self.contacts_of_address(address).map(|(showtime, _)| showtime).chain(self.ended_waitlists_of(address));
+        let showtimes = ids.filter_map(|showtime| self.showtimes.get(&showtime));
         all.extend(showtimes.map(|showtime| showtime.organisation()));
         all.into_iter().collect()
     }

@@ -150,11 +150,13 @@ impl Shard {
         for view in &entries {
             let left = self.leave_waitlist(&LeaveWaitlist { entry: view.entry, user: view.user }, events);
             left.expect("an entry with a contact exists");
+            self.erase_ended_entry(view.entry.counter());
         }
         for found in &transfers {
             self.erase_recipients(found.order.counter(), |transfer| transfer.number == found.transfer.number);
         }
-        entries.len() + transfers.len()
+        let count = entries.len() + transfers.len();
+        count + self.erase_ended_entries(organisation, address, until, BATCH_LEN - count)
     }
 
     pub(super) fn forget(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
