@@ -112,6 +112,7 @@ impl Model {
             return Err(Refusal::HoldIsOffer);
         }
         self.holds.get_mut(&hold).unwrap().places = add_places(&kept, &added);
+        self.resume_entries_skipped_for(hold);
         self.emit_for(id, Event::HoldChanged { hold, user, added, removed: removed.clone() });
         self.emit_reblocked(id, &removed);
         Ok(Outcome::Held { hold: Box::new(self.hold_view(hold)) })

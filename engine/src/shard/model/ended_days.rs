@@ -11,7 +11,7 @@ impl Model {
         own.map(|it| it.until).max()
     }
 
-    fn has_ended(&self, id: ShowtimeId, category: CategoryId) -> bool {
+    pub(super) fn has_ended(&self, id: ShowtimeId, category: CategoryId) -> bool {
         self.last_entry(id, category).is_some_and(|end| Some(end) <= self.shows[&id].options.ended_days.checked_at)
     }
 

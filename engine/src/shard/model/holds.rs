@@ -545,6 +545,7 @@ impl Model {
             // Seats that were removed and then selected again count as neither added nor removed.
             let added = without_seats(&more, &back);
             let removed = without_seats(&back, &more);
+            self.resume_entries_skipped_for(args.hold);
             self.emit_for(id, Event::HoldChanged { hold: args.hold, user: args.user, added, removed: removed.clone() });
             self.emit_reblocked(id, &removed);
         }
@@ -563,6 +564,7 @@ impl Model {
     /// Removes a hold and records its buyer.
     pub(super) fn end_hold(&mut self, id: HoldId) -> ModelHold {
         let hold = self.holds.remove(&id).unwrap();
+        self.resume_entries_skipped_for(id);
         if !hold.showtime.is_rehearsal() {
             self.past_holders.insert(id, Holder { showtime: hold.showtime, user: hold.user });
         }
@@ -574,7 +576,7 @@ impl Model {
         let hold = self.end_hold(id);
         self.emit_for(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
         self.emit_reblocked(hold.showtime, &hold.places);
-        if let Some(entry) = self.take_offer(id) {
+        if let Some(entry) = self.take_offer(id, Some(EntryEnding::Left)) {
             self.emit_for(hold.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
         }
         self.end_admission(id, hold.showtime, hold.ticket);
@@ -585,7 +587,7 @@ impl Model {
         let hold = self.end_hold(id);
         self.emit_for(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
         self.emit_reblocked(hold.showtime, &hold.places);
-        if let Some(entry) = self.take_offer(id) {
+        if let Some(entry) = self.take_offer(id, Some(EntryEnding::OfferExpired)) {
             self.emit_for(hold.showtime, Event::WaitlistExpired { entry: entry.id, user: entry.user });
         }
         self.end_admission(id, hold.showtime, hold.ticket);

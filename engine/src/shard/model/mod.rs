@@ -3,6 +3,7 @@
 //!
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
 //! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
+//! [`waitlist_offers`],
 //! [`passes`], [`visits`], [`jobs`], [`pricing`], [`options`], [`corrections`],
 //! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`], [`tours`],
 //! [`ballots`], [`pass_terms`], [`settings`] and
@@ -47,6 +48,7 @@ mod validation;
 mod views;
 mod visits;
 mod waitlist;
+mod waitlist_offers;
 
 use crate::bounds::Bounds;
 use crate::*;
@@ -127,6 +129,7 @@ pub struct Model {
     events_before_command: u64,
     entries: Vec<ModelEntry>,
     entries_made: u64,
+    waitlists: waitlist::ModelWaitlists,
     waitlist_terms: BTreeMap<ShowtimeId, WaitlistTerms>,
     /// The showtimes whose waitlist was entered while they were sold out.
     sold_out_once: BTreeSet<ShowtimeId>,
@@ -200,6 +203,7 @@ enum ModelTimer {
     Invoice(OrderId),
     WaitlistNotice(ShowtimeId),
     CodeRelease(ShowtimeId),
+    EndedEntry(OfferId),
 }
 
 /// Counts seats and standing places.
@@ -241,6 +245,7 @@ impl Model {
             events_before_command: 0,
             entries: Vec::new(),
             entries_made: 0,
+            waitlists: waitlist::ModelWaitlists::default(),
             waitlist_terms: BTreeMap::new(),
             sold_out_once: BTreeSet::new(),
             passes: passes::ModelPasses::default(),
@@ -370,6 +375,7 @@ impl Model {
         }
         dues.extend(self.reminders.iter().map(|(&order, &at)| (at, ModelTimer::TransferReminder(order))));
         dues.extend(self.waitlist_notices.iter().map(|(&id, &(at, _))| (at, ModelTimer::WaitlistNotice(id))));
+        dues.extend(self.waitlists.ended.iter().map(|(&id, it)| (it.erase_at, ModelTimer::EndedEntry(id))));
         dues.extend(self.runs.iter().map(|(&id, run)| (run.purge_at, ModelTimer::Purge(id))));
         dues.extend(self.purges.iter().map(|(&id, &(at, _))| (at, ModelTimer::Purge(id))));
         dues.extend(
@@ -420,6 +426,7 @@ impl Model {
                 ModelTimer::Repayment(id) => self.refund_batch(id),
                 ModelTimer::Purge(id) => self.purge_batch(id),
                 ModelTimer::Invoice(id) => _ = self.receipts.invoices.remove(&id),
+                ModelTimer::EndedEntry(id) => _ = self.waitlists.ended.remove(&id),
                 ModelTimer::WaitlistNotice(id) => self.inform_waitlist(id),
                 ModelTimer::Post(id) => self.notify_batch(id),
                 ModelTimer::TransferReminder(id) => self.remind_of_transfer(id),

@@ -232,7 +232,7 @@ impl Model {
         let user = args.user;
         let places = hold.places;
         self.emit_for(hold.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
-        if let Some(entry) = self.take_offer(args.hold) {
+        if let Some(entry) = self.take_offer(args.hold, None) {
             self.emit_for(hold.showtime, Event::WaitlistAccepted { entry: entry.id, user: entry.user });
         }
         Ok(id)
@@ -539,6 +539,7 @@ impl Model {
         // A seat that is bought through its channel is unblocked.
         self.show_mut(showtime).unblock_seats(&before.places.seats);
         if let Some(number) = before.ticket {
+            self.use_place(self.queue_of_hold(before.hold, showtime), number, before.user);
             // A late payment does not count towards a later session.
             let ticket = &mut self.show_mut(self.queue_of_hold(before.hold, showtime)).tickets[number.0 as usize - 1];
             ticket.has_bought |= matches!(ticket.at, ModelTicketState::Shopping(_));
