@@ -1,10 +1,13 @@
-//! The waitlist's level 4 commands and views. The sale's `waitlist` setting switches the waitlist on.
+//! The waitlist's commands and views. The sale's `waitlist` setting switches the waitlist on.
 
 use crate::{CategoryId, Contact, HoldId, Millis, OfferId, PassTransfer, ShowtimeId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The longest time for which an offer can stand.
 pub const OFFER_TTL_MAX: Millis = Millis::from_secs(7 * 24 * 60 * 60);
+
+/// How long the email address of an ended entry is kept for the email about that.
+pub const ENDED_ENTRY_RETENTION: Millis = Millis::from_secs(7 * 24 * 60 * 60);
 
 /// The organiser's settings of a waitlist.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,8 +28,8 @@ pub struct SetWaitlistTerms {
     pub terms: WaitlistTerms,
 }
 
-/// Joins a waitlist and stores where to send the offer. The contact is removed when the entry ends. Repeating the same
-/// request replaces the contact. An email address has one entry per showtime. Returns
+/// Joins a waitlist and stores where to send the offer. The contact ends with the entry, except as in
+/// [`EndedWaitlistEntry`]. Repeating the same request replaces the contact. An email address has one entry per showtime. Returns
 /// [`Outcome::Waitlisted`](crate::Outcome::Waitlisted).
 ///
 /// While buyers wait in the queue, it is refused with [`WaitlistNotOpen`](crate::Refusal::WaitlistNotOpen) until the
@@ -76,7 +79,7 @@ pub struct WaitlistStatus {
     pub waiting: u64,
     /// Entries that have an offer.
     pub offered: u64,
-    /// The waiting entries by request.
+    /// The waiting entries by request, without those for wheelchair spaces.
     pub demand: Vec<WaitlistDemand>,
 }
 
@@ -98,7 +101,7 @@ pub struct AddressRecords {
     pub entries: Vec<WaitlistEntry>,
     /// Transfers to the address.
     pub transfers: Vec<ReceivedTransfer>,
-    /// The organisations that store the address in an order's history or as a queue contact.
+    /// The organisations that store the address in an order's history, as a queue contact or with an ended entry.
     pub mentioned_by: Vec<crate::OrganisationId>,
     /// The addresses of orders that differ from this one at most by a subaddress, each with the order's organisation.
     pub subaddresses: Vec<(crate::OrganisationId, String)>,
@@ -118,7 +121,8 @@ pub struct ReceivedTransfer {
 }
 
 /// Joins the waitlist for seats or standing places that become available. An offer of standing places comes from a
-/// single area. Wheelchair spaces and companion seats are never offered.
+/// single area. Wheelchair spaces and companion seats are offered only on
+/// [request](crate::ShardCommand::RequestWheelchairSpace).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinWaitlist {
     /// The showtime.
@@ -157,8 +161,67 @@ pub struct WaitlistView {
     pub category: Option<CategoryId>,
     /// Whether the seats must be adjacent.
     pub together: bool,
-    /// The number of entries ahead of this one. `None` while the entry has an offer.
+    /// The number of entries ahead of this one that ask for the same kind of seat. `None` while the entry has an offer.
     pub ahead: Option<u64>,
     /// The hold offered to the buyer.
     pub hold: Option<HoldId>,
+}
+
+/// What decides an entry's turn, besides its arrival.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WaitlistRank {
+    /// Whether the entry asks for a wheelchair space. Its other seats are for companions.
+    pub is_wheelchair: bool,
+    /// The place in a tour's last round by which a waiting entry ranks. Entries without one come last.
+    pub place: Option<u64>,
+    /// Whether the entry has no position yet, because the last round is still to open.
+    pub awaits_draw: bool,
+    /// Whether the entry is skipped until its buyer has decided on another offer, a basket or an unpaid order.
+    pub is_skipped: bool,
+}
+
+/// What buyers can ask a waitlist for.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WaitlistChoices {
+    /// Whether a buyer with a place in the queue, or in a tour's last round, can ask for a wheelchair space now.
+    pub takes_wheelchair_requests: bool,
+    /// The number of such requests that wait.
+    pub wheelchair_requests: u64,
+    /// The categories whose last entry day has ended.
+    pub ended_categories: Vec<CategoryId>,
+}
+
+/// Why an entry has ended without an order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EntryEnding {
+    /// The buyer left the list or declined the offer.
+    Left,
+    /// The offer was not ordered in time.
+    OfferExpired,
+    /// The sale has closed.
+    SaleEnded,
+    /// Another sale has replaced this one.
+    Replaced,
+    /// The showtime was cancelled.
+    Canceled,
+    /// With the tickets that the buyer or the address has bought, an offer would exceed the limit.
+    OverLimit,
+    /// Staff took the buyer's access code away.
+    Revoked,
+}
+
+/// What is left of an entry with an email address for [`ENDED_ENTRY_RETENTION`] after its end.
+///
+/// Nothing is left if the offer was ordered, the address was erased, or
+/// [`WaitlistInformed`](crate::Event::WaitlistInformed) has reported the cancellation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EndedWaitlistEntry {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The buyer.
+    pub user: UserId,
+    /// Why the entry has ended.
+    pub ending: EntryEnding,
+    /// The language and the email address.
+    pub contact: Contact,
 }

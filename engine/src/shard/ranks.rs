@@ -1,88 +1,80 @@
-//! Order statistics: the rank of a number in a sorted list that supports appending and removal.
+//! Order statistics: a sorted set that also counts the items before any given one.
 
-/// An ascending list with removal and rank queries in logarithmic time, implemented as a Fenwick tree over all numbers
-/// added. The tree is rebuilt once more than half have been removed.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct Ranks {
-    /// Everything added, in order.
-    added: Vec<u64>,
-    /// The Fenwick tree. Entry i counts the numbers not yet removed in the range of length `lowest_bit(i + 1)` that
-    /// ends at index i.
-    sums: Vec<u32>,
+/// A page that grows beyond this is split.
+const PAGE_LEN_MAX: usize = if cfg!(test) { 8 } else { 2_048 };
+
+/// A set in sorted pages. A change moves the items of one page, and a count adds up the lengths of the pages.
+#[derive(Debug, Clone)]
+pub(crate) struct Ranks<T> {
+    /// No page is empty.
+    pages: Vec<Vec<T>>,
     len: usize,
 }
 
-/// The length of the range that the Fenwick tree entry at this 1-based position covers.
-fn lowest_bit(position: usize) -> usize {
-    position.isolate_lowest_one()
+impl<T> Default for Ranks<T> {
+    fn default() -> Self {
+        Self { pages: Vec::new(), len: 0 }
+    }
 }
 
-impl Ranks {
+impl<T: Copy + Ord> Ranks<T> {
     pub(crate) fn len(&self) -> usize {
         self.len
     }
 
-    /// Adds a number that is higher than all before it.
-    pub(crate) fn push(&mut self, number: u64) {
-        assert!(self.added.last().is_none_or(|&last| last < number), "{number} is not higher than all before it");
-        self.added.push(number);
-        let position = self.added.len();
-        let mut sum = 1;
-        let mut below = position - 1;
-        while below > position - lowest_bit(position) {
-            sum += self.sums[below - 1];
-            below -= lowest_bit(below);
-        }
-        self.sums.push(sum);
+    /// The index of the last page that does not begin after `item`, or else of the first.
+    fn page_of(&self, item: T) -> usize {
+        self.pages.partition_point(|page| page[0] <= item).saturating_sub(1)
+    }
+
+    /// Adds an item, which must not be there.
+    pub(crate) fn insert(&mut self, item: T) {
         self.len += 1;
+        let index = self.page_of(item);
+        let Some(page) = self.pages.get_mut(index) else { return self.pages.push(vec![item]) };
+        let Err(at) = page.binary_search(&item) else { panic!("the caller guarantees that the item is new") };
+        page.insert(at, item);
+        if page.len() == PAGE_LEN_MAX {
+            let upper = page.split_off(PAGE_LEN_MAX / 2);
+            page.shrink_to_fit();
+            self.pages.insert(index + 1, upper);
+        }
     }
 
-    /// Removes a number, which must be there.
-    pub(crate) fn remove(&mut self, number: u64) {
-        let mut position =
-            self.added.binary_search(&number).expect("the caller guarantees that the number was added") + 1;
-        while position <= self.sums.len() {
-            self.sums[position - 1] -= 1;
-            position += lowest_bit(position);
-        }
+    /// Removes an item, which must be there.
+    pub(crate) fn remove(&mut self, item: T) {
         self.len -= 1;
-        if self.len < self.added.len() / 2 {
-            let left: Vec<u64> = self.iter().collect();
-            *self = Self::default();
-            left.into_iter().for_each(|number| self.push(number));
+        let index = self.page_of(item);
+        let page = &mut self.pages[index];
+        page.remove(page.binary_search(&item).expect("the caller guarantees that the item was added"));
+        if page.is_empty() {
+            self.pages.remove(index);
+        } else if page.len() < page.capacity() / 4 {
+            page.shrink_to_fit();
         }
     }
 
-    /// How many of the remaining numbers are lower than this one.
-    pub(crate) fn before(&self, number: u64) -> u64 {
-        self.among_first(self.added.partition_point(|&other| other < number))
+    /// How many items are lower than this one.
+    pub(crate) fn before(&self, item: T) -> u64 {
+        let index = self.page_of(item);
+        let within = self.pages.get(index).map_or(0, |page| page.partition_point(|&other| other < item));
+        (self.pages[..index].iter().map(Vec::len).sum::<usize>() + within) as u64
     }
 
-    /// How many of the first `count` numbers ever added remain.
-    fn among_first(&self, mut count: usize) -> u64 {
-        let mut sum = 0;
-        while count > 0 {
-            sum += u64::from(self.sums[count - 1]);
-            count -= lowest_bit(count);
-        }
-        sum
-    }
-
-    /// The remaining numbers, in order.
-    fn iter(&self) -> impl Iterator<Item = u64> {
-        let is_there = |index: &usize| self.among_first(index + 1) > self.among_first(*index);
-        (0..self.added.len()).filter(is_there).map(|index| self.added[index])
+    /// The items, in order.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = T> {
+        self.pages.iter().flatten().copied()
     }
 }
 
-/// Compares only the remaining numbers.
-impl PartialEq for Ranks {
+/// Compares only the items.
+impl<T: Copy + Ord> PartialEq for Ranks<T> {
     fn eq(&self, other: &Self) -> bool {
-        self.len == other.len && self.iter().eq(other.iter())
+        self.iter().eq(other.iter())
     }
 }
 
-impl Eq for Ranks {}
+impl<T: Copy + Ord> Eq for Ranks<T> {}
 
 #[cfg(test)]
 mod tests {
@@ -98,23 +90,22 @@ mod tests {
             // Alternate between long phases of growing and shrinking.
             let grows = step % 1_000 < 600;
             if list.is_empty() || (dice >> 33) % 8 < if grows { 6 } else { 1 } {
-                list.push(step * 3);
-                ranks.push(step * 3);
+                list.insert(list.partition_point(|&other| other < dice), dice);
+                ranks.insert(dice);
             } else {
                 let index = (dice >> 40) as usize % list.len();
                 ranks.remove(list.remove(index));
             }
             assert_eq!(ranks.len(), list.len());
-            assert!(ranks.added.len() <= 2 * list.len() + 1, "removed entries do not accumulate");
-            for number in [0, 1, dice % (step * 3 + 2), step * 3, u64::MAX] {
+            for number in [0, dice, dice.rotate_left(7), u64::MAX] {
                 let before = list.iter().filter(|&&other| other < number).count() as u64;
                 assert_eq!(ranks.before(number), before, "before {number} after {step} steps");
             }
         }
         let mut same = Ranks::default();
-        list.iter().for_each(|&number| same.push(number));
+        list.iter().for_each(|&number| same.insert(number));
         assert_eq!(ranks, same);
-        same.push(u64::MAX);
+        same.insert(u64::MAX);
         assert_ne!(ranks, same);
     }
 }

@@ -23,63 +23,104 @@ pub(crate) struct Entry {
     pub(crate) hold: Option<HoldId>,
 }
 
-/// All inputs that decide whether an entry gets an offer. Among entries with the same key, the earliest goes first.
+/// What decides an entry's turn, besides its arrival. An entry with the default has no row.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Priority {
+    /// Whether the entry asks for a wheelchair space. Its other seats are for companions.
+    pub(super) is_wheelchair: bool,
+    /// The owner's unused place in the tour's last round.
+    pub(super) place: Option<u64>,
+    /// The entry is skipped until this hold ends or changes.
+    pub(super) skipped_for: Option<HoldId>,
+}
+
+/// The order of offers: by place, and then by arrival.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Rank {
+    /// The highest number for an entry without a place.
+    place: u64,
+    pub(super) counter: u64,
+}
+
+impl Rank {
+    fn new(counter: u64, priority: Priority) -> Self {
+        Self { place: priority.place.unwrap_or(u64::MAX), counter }
+    }
+}
+
+/// All inputs that decide whether seats suit an entry. Among entries with the same key, the best rank goes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct MatchKey {
     pub(super) wish: SeatRequest,
     /// Seats and places that the buyer has already.
     pub(super) taken: u32,
+    pub(super) is_wheelchair: bool,
+    pub(super) is_skipped: bool,
+}
+
+impl MatchKey {
+    /// Whether the entries would take ordinary seats now.
+    pub(super) fn wants_ordinary_seats(self) -> bool {
+        !self.is_wheelchair && !self.is_skipped
+    }
 }
 
 /// The entry of a buyer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct BuyerEntry {
-    pub(super) counter: u64,
-    pub(super) wish: SeatRequest,
-    /// The number of places that the buyer already has; `None` once the entry has an offer.
-    taken_while_waiting: Option<u32>,
+    pub(super) rank: Rank,
+    /// `None` once the entry has an offer.
+    key: Option<MatchKey>,
 }
 
 /// Indexes over a showtime's waitlist entries. Derived from the entries and their buyers' holdings.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Waitlist {
-    /// Counters of waiting entries, grouped by key so that unsatisfiable entries are skipped together.
-    pub(super) waiting: BTreeMap<MatchKey, BTreeSet<u64>>,
-    /// The first entry of each key, earliest first.
-    pub(super) heads: BTreeSet<(u64, MatchKey)>,
-    /// Counters of waiting entries, by position.
-    ranks: Ranks,
+    /// The waiting entries, grouped by key so that unsatisfiable entries are passed over together.
+    pub(super) waiting: BTreeMap<MatchKey, BTreeSet<Rank>>,
+    /// The first entry of each key, best first.
+    pub(super) heads: BTreeSet<(Rank, MatchKey)>,
+    /// The waiting entries that ask for ordinary seats.
+    ranks: Ranks<Rank>,
+    /// The waiting entries that ask for a wheelchair space.
+    wheelchair_ranks: Ranks<Rank>,
     /// Entries that wait or have an offer, by buyer.
     pub(super) by_user: BTreeMap<UserId, BuyerEntry>,
 }
 
 impl Waitlist {
     /// Adds an entry. `taken` is how many places the buyer has already.
-    pub(super) fn add(&mut self, counter: u64, entry: &Entry, taken: u32) {
-        let waits_with = entry.hold.is_none().then_some(taken);
-        self.by_user.insert(entry.user, BuyerEntry { counter, wish: entry.wish, taken_while_waiting: waits_with });
-        if waits_with.is_some() {
-            self.enqueue(MatchKey { wish: entry.wish, taken }, counter);
-            self.ranks.push(counter);
+    pub(super) fn add(&mut self, counter: u64, entry: &Entry, priority: Priority, taken: u32) {
+        let rank = Rank::new(counter, priority);
+        let Priority { is_wheelchair, skipped_for, .. } = priority;
+        let key = MatchKey { wish: entry.wish, taken, is_wheelchair, is_skipped: skipped_for.is_some() };
+        self.by_user.insert(entry.user, BuyerEntry { rank, key: entry.hold.is_none().then_some(key) });
+        if entry.hold.is_none() {
+            self.enqueue(key, rank);
+            self.ranks_mut(key).insert(rank);
         }
     }
 
-    fn enqueue(&mut self, key: MatchKey, counter: u64) {
+    fn ranks_mut(&mut self, key: MatchKey) -> &mut Ranks<Rank> {
+        if key.is_wheelchair { &mut self.wheelchair_ranks } else { &mut self.ranks }
+    }
+
+    fn enqueue(&mut self, key: MatchKey, rank: Rank) {
         let waiting = self.waiting.entry(key).or_default();
         let first = waiting.first().copied();
-        waiting.insert(counter);
-        if first.is_none_or(|first| counter < first) {
+        waiting.insert(rank);
+        if first.is_none_or(|first| rank < first) {
             first.into_iter().for_each(|first| {
                 assert!(self.heads.remove(&(first, key)), "the key's first entry is missing from `heads`")
             });
-            self.heads.insert((counter, key));
+            self.heads.insert((rank, key));
         }
     }
 
-    fn dequeue(&mut self, key: MatchKey, counter: u64) {
+    fn dequeue(&mut self, key: MatchKey, rank: Rank) {
         let waiting = self.waiting.get_mut(&key).expect("a waiting entry is indexed by its key");
-        assert!(waiting.remove(&counter), "entry {counter} is missing from the waiting index");
-        if self.heads.remove(&(counter, key)) {
+        assert!(waiting.remove(&rank), "entry {} is missing from the waiting index", rank.counter);
+        if self.heads.remove(&(rank, key)) {
             self.heads.extend(waiting.first().map(|&next| (next, key)));
         }
         if waiting.is_empty() {
@@ -90,21 +131,21 @@ impl Waitlist {
     /// Reindexes a buyer's entry after the buyer's number of held and bought places changes.
     pub(super) fn taken_changed(&mut self, user: UserId, taken: u32) {
         let Some(standing) = self.by_user.get_mut(&user) else { return };
-        let BuyerEntry { counter, wish, taken_while_waiting: Some(before) } = *standing else { return };
-        standing.taken_while_waiting = Some(taken);
-        if before != taken {
-            self.dequeue(MatchKey { wish, taken: before }, counter);
-            self.enqueue(MatchKey { wish, taken }, counter);
+        let BuyerEntry { rank, key: Some(before) } = *standing else { return };
+        let key = MatchKey { taken, ..before };
+        standing.key = Some(key);
+        if before != key {
+            self.dequeue(before, rank);
+            self.enqueue(key, rank);
         }
     }
 
     pub(super) fn stop_waiting(&mut self, user: UserId) {
         let standing = self.by_user.get_mut(&user).expect("the buyer has an entry");
-        let BuyerEntry { counter, wish, taken_while_waiting: waits_with } = *standing;
-        if let Some(taken) = waits_with {
-            standing.taken_while_waiting = None;
-            self.dequeue(MatchKey { wish, taken }, counter);
-            self.ranks.remove(counter);
+        let rank = standing.rank;
+        if let Some(key) = standing.key.take() {
+            self.dequeue(key, rank);
+            self.ranks_mut(key).remove(rank);
         }
     }
 
@@ -113,17 +154,9 @@ impl Waitlist {
         self.by_user.remove(&user);
     }
 
-    /// The first waiting entries, in order.
+    /// The counters of the first waiting entries. Requests for wheelchair spaces come last.
     pub(super) fn first(&self, count: usize) -> Vec<u64> {
-        let mut heads = self.heads.clone();
-        let mut found = Vec::new();
-        while found.len() < count
-            && let Some((counter, key)) = heads.pop_first()
-        {
-            found.push(counter);
-            heads.extend(self.waiting[&key].range(counter + 1..).next().map(|&next| (next, key)));
-        }
-        found
+        self.ranks.iter().chain(self.wheelchair_ranks.iter()).take(count).map(|rank| rank.counter).collect()
     }
 
     pub(super) fn has(&self, user: UserId) -> bool {
@@ -132,15 +165,22 @@ impl Waitlist {
 
     /// The counter of a user's entry.
     pub(super) fn entry_of(&self, user: UserId) -> Option<u64> {
-        self.by_user.get(&user).map(|it| it.counter)
+        self.by_user.get(&user).map(|it| it.rank.counter)
     }
 
+    /// The number of waiting entries.
     pub(super) fn len(&self) -> usize {
-        self.ranks.len()
+        self.ranks.len() + self.wheelchair_requests()
     }
 
-    /// How many entries wait before this one.
-    pub(super) fn ahead(&self, counter: u64) -> u64 {
-        self.ranks.before(counter)
+    /// The number of waiting entries that ask for a wheelchair space.
+    pub(super) fn wheelchair_requests(&self) -> usize {
+        self.wheelchair_ranks.len()
+    }
+
+    /// How many entries wait before a buyer's for the same kind of seat.
+    pub(super) fn ahead(&self, user: UserId, is_wheelchair: bool) -> u64 {
+        let ranks = if is_wheelchair { &self.wheelchair_ranks } else { &self.ranks };
+        ranks.before(self.by_user[&user].rank)
     }
 }

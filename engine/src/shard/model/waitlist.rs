@@ -1,9 +1,10 @@
-//! Model of waitlist entries and offers.
+//! Model of waitlist entries.
 
 use super::Model;
 use super::layout::{AccessibleNeed, BestRequest};
 use super::validation::bounds;
 use crate::*;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Debug, Clone)]
 pub(super) struct ModelEntry {
@@ -15,6 +16,31 @@ pub(super) struct ModelEntry {
     pub(super) hold: Option<HoldId>,
     /// The contact, and when it was stored.
     contact: Option<(Timestamp, Contact)>,
+    /// The owner's place in the last round.
+    pub(super) place: Option<u64>,
+    pub(super) skipped_for: Option<HoldId>,
+}
+
+impl ModelEntry {
+    pub(super) fn email(&self) -> Option<&str> {
+        self.contact.as_ref()?.1.email.as_deref()
+    }
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct ModelEndedEntry {
+    view: EndedWaitlistEntry,
+    given_at: Timestamp,
+    pub(super) erase_at: Timestamp,
+}
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct ModelWaitlists {
+    /// The round by which each date is ranked, and the buyer with whom the next batch begins.
+    pub(super) rankings: BTreeMap<ShowtimeId, (ShowtimeId, Option<UserId>)>,
+    /// By round and ticket number.
+    pub(super) used_places: BTreeSet<(ShowtimeId, u64)>,
+    pub(super) ended: BTreeMap<OfferId, ModelEndedEntry>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -22,14 +48,16 @@ pub(super) struct SeatRequest {
     pub(super) quantity: u32,
     pub(super) category: Option<u16>,
     pub(super) together: bool,
+    pub(super) is_wheelchair: bool,
 }
 
 impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_waitlist(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args, true),
-            ShardCommand::EnterWaitlist(args) => self.enter_waitlist(args),
+            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args, true, false, None),
+            ShardCommand::EnterWaitlist(args) => self.enter_waitlist(args, false),
+            ShardCommand::RequestWheelchairSpace(args) => self.enter_waitlist(args, true),
             &ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms }) => {
                 if terms.offer_ttl.0 > 7 * 86_400_000 {
                     return Err(bounds("offerTtl", "it is longer than seven days"));
@@ -44,22 +72,57 @@ impl Model {
         result.map(Some)
     }
 
-    /// Removes the entry that this hold was offered to.
-    pub(super) fn take_offer(&mut self, hold: HoldId) -> Option<ModelEntry> {
-        let index = self.entries.iter().position(|entry| entry.hold == Some(hold))?;
-        Some(self.entries.remove(index))
+    /// Removes the entry that this hold was offered to. Without an `ending`, the hold was ordered.
+    pub(super) fn take_offer(&mut self, hold: HoldId, ending: Option<EntryEnding>) -> Option<ModelEntry> {
+        let id = self.entries.iter().find(|entry| entry.hold == Some(hold))?.id;
+        let entry = self.remove_entry(id, ending);
+        self.resume_entries_skipped_for(hold);
+        if let (None, Some(&(round, _))) = (ending, self.waitlists.rankings.get(&entry.showtime)) {
+            self.revoke_places(round, entry.user);
+        }
+        Some(entry)
+    }
+
+    pub(super) fn remove_entry(&mut self, id: OfferId, ending: Option<EntryEnding>) -> ModelEntry {
+        let entry = self.entries.remove(self.entries.iter().position(|entry| entry.id == id).unwrap());
+        if let (Some(ending), Some((given_at, contact))) = (ending, entry.contact.clone())
+            && contact.email.is_some()
+            && Rules::at(self.level).emails_ended_entries
+        {
+            let ending =
+                if self.require_not_cancelled(entry.showtime).is_ok() { ending } else { EntryEnding::Canceled };
+            let contact = Contact { phone: None, push: None, ..contact };
+            let view = EndedWaitlistEntry { showtime: entry.showtime, user: entry.user, ending, contact };
+            let erase_at = self.now + Millis(7 * 86_400_000);
+            self.waitlists.ended.insert(id, ModelEndedEntry { view, given_at, erase_at });
+        }
+        entry
+    }
+
+    pub(super) fn revoke_entry(&mut self, entry: OfferId, user: UserId) {
+        self.leave_waitlist(&LeaveWaitlist { entry, user }).unwrap();
+        self.waitlists.ended.entry(entry).and_modify(|it| it.view.ending = EntryEnding::Revoked);
+    }
+
+    /// Every entry id that was issued.
+    pub(crate) fn entry_ids(&self) -> impl Iterator<Item = OfferId> {
+        (1..=self.entries_made).map(|counter| OfferId::new(self.group, counter))
+    }
+
+    pub(crate) fn ended_entry(&self, id: OfferId) -> Option<EndedWaitlistEntry> {
+        self.waitlists.ended.get(&id).map(|it| it.view.clone())
     }
 
     /// Whether freed seats go to the waitlist now.
-    fn is_offering(&self, id: ShowtimeId) -> bool {
+    pub(super) fn is_offering(&self, id: ShowtimeId) -> bool {
         let show = &self.shows[&id];
         let is_on = matches!(show.state, QueueState::Open | QueueState::Paused);
         show.sale.waitlist && show.sale.method != Method::Reject && is_on
     }
 
     /// Finds free seats for a request, or else standing places in the first area that has enough.
-    fn find_places_for(&self, id: ShowtimeId, wish: SeatRequest) -> Option<Places> {
-        let SeatRequest { quantity, category, together } = wish;
+    pub(super) fn find_places_for(&self, id: ShowtimeId, wish: SeatRequest) -> Option<Places> {
+        let SeatRequest { quantity, category, together, .. } = wish;
         let wanted = BestRequest { quantity, category, section: None, need: AccessibleNeed::Nothing, together };
         if let Some(seats) = self.best(id, &wanted, None) {
             return Some(Places { seats: seats.into(), areas: Vec::new() });
@@ -73,7 +136,7 @@ impl Model {
         Some(Places { seats: Vec::new().into(), areas: vec![(area, quantity)] })
     }
 
-    fn may_take(&self, id: ShowtimeId, user: UserId, quantity: u32) -> bool {
+    pub(super) fn may_take(&self, id: ShowtimeId, user: UserId, quantity: u32) -> bool {
         let sale = &self.shows[&id].sale;
         quantity <= sale.seats_per_hold_max && self.taken(id, user) + quantity <= sale.seats_per_buyer_max
     }
@@ -84,41 +147,12 @@ impl Model {
         let is_due = self.shows[&id].offers_due.is_some() && self.is_offering(id);
         let waits = |entry: &&ModelEntry| is_due && entry.showtime == id && entry.hold.is_none();
         let could_have = |entry: &&ModelEntry| {
-            self.may_take(id, entry.user, entry.wish.quantity) && self.find_places_for(id, entry.wish).is_some()
+            !entry.wish.is_wheelchair
+                && entry.skipped_for.is_none()
+                && self.may_take(id, entry.user, entry.wish.quantity)
+                && self.find_places_for(id, entry.wish).is_some()
         };
         self.entries.iter().filter(waits).filter(could_have).map(|entry| entry.wish.category).collect()
-    }
-
-    /// Repeatedly offers free seats to the first entry that they satisfy, up to the limit per step.
-    pub(super) fn offer(&mut self) {
-        self.block_removed_seats();
-        self.withhold_ended_places();
-        loop {
-            let first = self.entries.iter().find_map(|entry| {
-                let is_due = self.shows[&entry.showtime].offers_due.is_some();
-                let waits = entry.hold.is_none() && self.is_offering(entry.showtime) && !is_due;
-                let may = waits && self.may_take(entry.showtime, entry.user, entry.wish.quantity);
-                let places = if may { self.find_places_for(entry.showtime, entry.wish)? } else { return None };
-                Some((entry.id, entry.showtime, entry.user, places))
-            });
-            let Some((id, showtime, user, places)) = first else { return };
-            if self.offers_left == 0 {
-                self.show_mut(showtime).offers_due = Some(self.now + Millis(20));
-                continue;
-            }
-            self.offers_left -= 1;
-            if self.check_buyer_limit(showtime, user, super::count_places(&places), 0).is_err() {
-                self.entries.retain(|entry| entry.id != id);
-                self.emit_for(showtime, Event::WaitlistExpired { entry: id, user });
-                continue;
-            }
-            let sale = &self.shows[&showtime].sale;
-            let wanted = self.now + self.waitlist_terms.get(&showtime).map_or(Millis(0), |terms| terms.offer_ttl);
-            let expires_at = wanted.min(sale.closes_at.unwrap_or(wanted)).max(self.now + sale.hold_ttl);
-            let hold = self.create_hold_until(showtime, user, None, places.clone(), expires_at);
-            self.entries.iter_mut().find(|entry| entry.id == id).unwrap().hold = Some(hold);
-            self.emit_for(showtime, Event::WaitlistOffered { entry: id, user, hold, places, expires_at });
-        }
     }
 
     /// Whether any entry waits for an offer.
@@ -135,10 +169,11 @@ impl Model {
     /// Removes the next batch of waiting entries after the sale has closed.
     pub(super) fn end_waiting(&mut self, id: ShowtimeId) {
         for _ in 0..self.bounds.ended_per_step {
-            let waits = |entry: &ModelEntry| entry.showtime == id && entry.hold.is_none();
-            let Some(index) = self.entries.iter().position(waits) else { return };
-            let entry = self.entries.remove(index);
+            let waiting = self.entries.iter().filter(|entry| entry.showtime == id && entry.hold.is_none());
+            let Some(entry) = waiting.min_by_key(|it| (it.wish.is_wheelchair, it.rank())).cloned() else { return };
             self.inform_if_cancelled(&entry);
+            let ending = if self.jobs.replaced.contains(&id) { EntryEnding::Replaced } else { EntryEnding::SaleEnded };
+            self.remove_entry(entry.id, Some(ending));
             self.emit_for(id, Event::WaitlistExpired { entry: entry.id, user: entry.user });
             self.show_mut(id).ended_at = self.now;
         }
@@ -173,17 +208,25 @@ impl Model {
                 self.show_mut(showtime).notifications.contacts.insert(user, contact);
                 self.show_mut(showtime).notifications.contact_times.insert(user, at);
             }
+            self.entries.iter_mut().find(|it| it.id == entry).unwrap().contact = None;
             self.emit_for(showtime, Event::WaitlistInformed { entry, user, news: News::CalledOff });
         }
     }
 
     /// The number of waiting entries ahead of this one.
     pub(super) fn ahead(&self, showtime: ShowtimeId, id: OfferId) -> u64 {
-        let before = |entry: &&ModelEntry| entry.showtime == showtime && entry.hold.is_none() && entry.id < id;
-        self.entries.iter().filter(before).count() as u64
+        let own = self.entries.iter().find(|entry| entry.id == id).unwrap();
+        let waiting = self.entries.iter().filter(|entry| entry.showtime == showtime && entry.hold.is_none());
+        waiting.filter(|it| it.wish.is_wheelchair == own.wish.is_wheelchair && it.rank() < own.rank()).count() as u64
     }
 
-    pub(super) fn join_waitlist(&mut self, args: &JoinWaitlist, is_open: bool) -> Result<Outcome, Refusal> {
+    fn join_waitlist(
+        &mut self,
+        args: &JoinWaitlist,
+        is_open: bool,
+        is_wheelchair: bool,
+        email: Option<&str>,
+    ) -> Result<Outcome, Refusal> {
         let id = args.showtime;
         let show = self.seated_show(id)?;
         let max = show.sale.seats_per_hold_max;
@@ -197,7 +240,8 @@ impl Model {
                 Some(found.ok_or_else(|| bounds("category", "there is none of this name"))?)
             }
         };
-        let wish = SeatRequest { quantity: args.quantity, category, together: args.together };
+        let wish =
+            SeatRequest { quantity: args.quantity, category, together: args.together || is_wheelchair, is_wheelchair };
         if let Some(entry) = self.entries.iter().find(|entry| entry.showtime == id && entry.user == args.user) {
             if entry.wish != wish {
                 return Err(Refusal::AlreadyExists);
@@ -213,28 +257,51 @@ impl Model {
         if !self.is_offering(id) {
             return Err(show.wrong_state());
         }
-        if !is_open || !self.has_last_round_opened(id) {
+        let mut queue = self.queue_of(id);
+        if is_wheelchair {
+            queue = self.tour_of(id).map_or(Some(id), |tour| self.last_round(tour)).ok_or(Refusal::WaitlistNotOpen)?;
+            if self.shows[&queue].has_queue() && !self.has_place_in(queue, args.user) {
+                return Err(Refusal::NoSuchTicket);
+            }
+        } else if !is_open || !self.has_last_round_opened(id) {
             return Err(Refusal::WaitlistNotOpen);
         }
-        let queue = self.queue_of(id);
         if !self.shows[&queue].has_queue_position(args.user) && !self.is_eligible(queue, args.user) {
             return Err(Denial::NotEligible.into());
         }
         if self.entries.iter().any(|entry| entry.showtime == id && self.linked_users(args.user).contains(&entry.user)) {
             return Err(Denial::HasPlace.into());
         }
+        if is_wheelchair && show.seat_map.seats().all(|seat| seat.flags & SEAT_WHEELCHAIR == 0) {
+            return Err(bounds("wheelchair", "the venue has no wheelchair spaces"));
+        }
+        let mut wanted = (0..show.seat_map.categories.len() as u16).filter(|&it| category.is_none_or(|own| own == it));
+        if self.ranks_waitlists() && wanted.all(|it| self.has_ended(id, CategoryId(it))) {
+            return Err(bounds("category", "its last entry day has ended"));
+        }
         self.check_buyer_limit(id, args.user, args.quantity, 0)?;
-        if show.offers_due.is_none() && self.find_places_for(id, wish).is_some() {
+        self.check_entry_address(id, email, args.quantity)?;
+        if !is_wheelchair && show.offers_due.is_none() && self.places_on_offer(id, wish).is_some() {
             return Err(Refusal::SeatsFit);
         }
         self.entries_made += 1;
         let entry = OfferId::new(self.group, self.entries_made);
-        self.entries.push(ModelEntry { id: entry, showtime: id, user: args.user, wish, hold: None, contact: None });
+        let place = self.round_to_rank_by(id).and_then(|round| self.unused_place(round, args.user));
+        self.entries.push(ModelEntry {
+            id: entry,
+            showtime: id,
+            user: args.user,
+            wish,
+            hold: None,
+            contact: None,
+            place,
+            skipped_for: None,
+        });
         self.emit_for(id, Event::WaitlistJoined { entry, user: args.user });
         Ok(Outcome::Waitlisted { entry, ahead: self.ahead(id, entry) })
     }
 
-    fn enter_waitlist(&mut self, args: &EnterWaitlist) -> Result<Outcome, Refusal> {
+    fn enter_waitlist(&mut self, args: &EnterWaitlist, is_wheelchair: bool) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map_or(Ok(()), super::notifications::check_contact)?;
         let id = args.request.showtime;
         let user = args.request.user;
@@ -246,11 +313,19 @@ impl Model {
             return Err(Refusal::AlreadyExists);
         }
         let view = self.showtime_view(id);
-        let is_sold_out = view.availability.iter().all(|counts| counts.available + counts.held == 0);
+        let is_sold_out = if self.ranks_waitlists() {
+            let shortage = self.supply(id).shortage;
+            matches!(shortage, Some(Shortage::SoldOut | Shortage::OnlyAccessible | Shortage::CapReached))
+                && self.has_last_round_opened(id)
+        } else {
+            view.availability.iter().all(|counts| counts.available + counts.held == 0)
+        };
         let queue = &self.shows[&self.queue_of(id)];
         let nobody_waits = queue.waiting().is_empty() && queue.requeued_tickets().is_empty();
         let is_open = self.waitlist_terms.get(&id).is_some_and(|it| it.is_open) || self.sold_out_once.contains(&id);
-        let outcome = self.join_waitlist(&args.request, is_open || is_sold_out || nobody_waits)?;
+        let email = args.contact.as_ref().and_then(|contact| contact.email.as_deref());
+        let outcome =
+            self.join_waitlist(&args.request, is_open || is_sold_out || nobody_waits, is_wheelchair, email)?;
         self.sold_out_once.extend(is_sold_out.then_some(id));
         let entry = self.entries.iter_mut().find(|entry| (entry.showtime, entry.user) == (id, user)).unwrap();
         entry.contact = args.contact.clone().map(|contact| (self.now, contact));
@@ -260,7 +335,8 @@ impl Model {
     /// Whether a waiting entry would take a place of this category.
     pub(super) fn is_wanted(&self, id: ShowtimeId, category: CategoryId) -> bool {
         let mut waiting = self.entries.iter().filter(|entry| entry.showtime == id && entry.hold.is_none());
-        self.is_offering(id) && waiting.any(|entry| entry.wish.category.is_none_or(|it| it == category.0))
+        self.is_offering(id)
+            && waiting.any(|entry| !entry.wish.is_wheelchair && entry.wish.category.is_none_or(|it| it == category.0))
     }
 
     /// Ends the entries that gave this address, and returns their number.
@@ -278,8 +354,14 @@ impl Model {
         });
         for entry in &found {
             self.leave_waitlist(&LeaveWaitlist { entry: entry.id, user: entry.user }).unwrap();
+            self.waitlists.ended.remove(&entry.id);
         }
-        found.len() as u64
+        let ended = self.waitlists.ended.extract_if(.., |_, it| {
+            self.shows[&it.view.showtime].created.organisation == organisation
+                && it.given_at <= until
+                && it.view.contact.email.as_deref().map(ExactAddress::of) == Some(address)
+        });
+        (found.len() + ended.count()) as u64
     }
 
     pub(super) fn leave_waitlist(&mut self, args: &LeaveWaitlist) -> Result<Outcome, Refusal> {
@@ -288,7 +370,7 @@ impl Model {
         match entry.hold {
             Some(hold) => self.release_hold(hold),
             None => {
-                self.entries.retain(|other| other.id != entry.id);
+                self.remove_entry(entry.id, Some(EntryEnding::Left));
                 self.emit_for(entry.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
             }
         }

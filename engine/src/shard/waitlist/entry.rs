@@ -1,19 +1,32 @@
-//! `EnterWaitlist` and `SetWaitlistTerms`: when a waitlist takes entries, where offers are sent, and how long they stand.
-//! The offers themselves are made in `waitlist`.
+//! `EnterWaitlist`, `RequestWheelchairSpace` and `SetWaitlistTerms`: when a waitlist takes entries, where offers are sent, and
+//! how long they stand.
 
+use super::endings::EndedEntry;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
+use crate::protocol::validation::check_text;
 use crate::shard::Shard;
 use crate::shard::notifications::check_contact;
+use crate::shard::showtime::Showtime;
+use crate::shard::waitlist_index::{Entry, Priority, SeatRequest};
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    CategoryId, Contact, EnterWaitlist, ExactAddress, Millis, OFFER_TTL_MAX, OfferId, Outcome, Refusal,
-    SetWaitlistTerms, ShowtimeId, Timestamp, UserId, WaitlistDemand, WaitlistEntry, WaitlistOffers, WaitlistStatus,
-    WaitlistTerms,
+    CategoryId, Contact, EnterWaitlist, Event, ExactAddress, HoldId, JoinWaitlist, Method, Millis, OFFER_TTL_MAX,
+    OfferId, Outcome, Refusal, SeatState, SetWaitlistTerms, Shortage, ShowtimeId, Timestamp, UserId, WaitlistChoices,
+    WaitlistDemand, WaitlistEntry, WaitlistOffers, WaitlistStatus, WaitlistTerms,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The command by which a buyer joins a waitlist.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::shard) enum EntryKind {
+    /// `JoinWaitlist`, which does not wait for the showtime to sell out.
+    Immediate,
+    Ordinary,
+    Wheelchair,
+}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::shard) struct GivenContact {
@@ -28,6 +41,14 @@ pub(in crate::shard) struct WaitlistRecords {
     pub(in crate::shard) contacts: Table<GivenContact>,
     /// The hash of each contact's address, with the entry counter. Derived from the contacts.
     by_address: BTreeSet<(u128, u64)>,
+    /// By entry counter.
+    pub(in crate::shard) priorities: Table<Priority>,
+    /// The counters of the entries that are skipped for each hold. Derived from the priorities.
+    pub(super) skipped: BTreeSet<(HoldId, u64)>,
+    /// When a place last bought tickets or had an offer, by round and ticket number.
+    pub(in crate::shard) used_places: StoredMap<[u64; 2], Timestamp>,
+    /// The ended entries that still have a contact, by entry counter.
+    pub(in crate::shard) ended: Table<EndedEntry>,
 }
 
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
@@ -46,14 +67,40 @@ impl WaitlistRecords {
         self.settings.get(&[id.0]).copied().unwrap_or_default()
     }
 
-    pub(in crate::shard) fn remove_contact(&mut self, counter: u64) {
-        if let Some(key) = self.contacts.remove(counter).and_then(|it| address_key(counter, &it.contact)) {
+    pub(super) fn store_contact(&mut self, counter: u64, given: GivenContact) {
+        self.by_address.extend(address_key(counter, &given.contact));
+        self.contacts.insert(counter, given);
+    }
+
+    pub(super) fn remove_contact(&mut self, counter: u64) -> Option<GivenContact> {
+        let given = self.contacts.remove(counter)?;
+        if let Some(key) = address_key(counter, &given.contact) {
             self.by_address.remove(&key);
+        }
+        Some(given)
+    }
+
+    /// The counters of the entries, live or ended, whose contacts have this address.
+    pub(super) fn counters_of(&self, address: ExactAddress) -> impl Iterator<Item = u64> {
+        self.by_address.range((address.0, 0)..=(address.0, u64::MAX)).map(|it| it.1)
+    }
+
+    pub(super) fn store_priority(&mut self, counter: u64, priority: Priority) {
+        if let Some(before) = self.priorities.get(counter).copied() {
+            self.priorities.remove(counter);
+            if let Some(hold) = before.skipped_for {
+                self.skipped.remove(&(hold, counter));
+            }
+        }
+        if priority != Priority::default() {
+            self.priorities.insert(counter, priority);
+            self.skipped.extend(priority.skipped_for.map(|hold| (hold, counter)));
         }
     }
 
     pub(in crate::shard) fn finish_load(&mut self) {
         self.by_address = self.contacts.iter().filter_map(|(counter, it)| address_key(counter, &it.contact)).collect();
+        self.skipped = self.priorities.iter().filter_map(|(counter, it)| Some((it.skipped_for?, counter))).collect();
     }
 }
 
@@ -74,49 +121,175 @@ impl Shard {
         Ok(())
     }
 
-    /// Whether a new entry would not overtake the queue unfairly. The showtime must exist.
-    fn is_waitlist_open(&self, id: ShowtimeId) -> bool {
-        let showtime = &self.showtimes[&id];
-        let settings = self.waitlist_records.settings_of(id);
-        self.queue(self.queue_of(id)).queue.waiting() == 0
-            || showtime.is_sold_out()
+    /// Whether the queue can sell no more of a showtime, unless tickets are refunded.
+    fn is_exhausted(&self, showtime: &Showtime) -> bool {
+        if !self.state.rules().ranks_waitlists {
+            return showtime.seats.counts.iter().all(|it| it.of(SeatState::Available) + it.of(SeatState::Held) == 0);
+        }
+        let supply = self.supply(showtime);
+        supply.is_sold_out() || supply.shortage == Some(Shortage::CapReached)
+    }
+
+    /// Whether a new entry would not overtake the queue unfairly.
+    fn is_waitlist_open(&self, showtime: &Showtime) -> bool {
+        let settings = self.waitlist_records.settings_of(showtime.id);
+        self.queue(self.queue_of(showtime.id)).queue.waiting() == 0
             || settings.has_sold_out
             || settings.terms.is_some_and(|terms| terms.is_open)
+            || self.is_exhausted(showtime)
+    }
+
+    /// The queue whose buyers may ask for a wheelchair space of a showtime.
+    fn queue_of_wheelchair_users<'a>(&'a self, showtime: &'a Showtime) -> Option<&'a Showtime> {
+        self.tour_of(showtime.id).map_or(Some(showtime), |tour| self.last_round(tour))
+    }
+
+    /// Refuses a new entry of this kind from this buyer.
+    fn check_may_join(&self, showtime: &Showtime, user: UserId, kind: EntryKind) -> Result<(), Refusal> {
+        let id = showtime.id;
+        if showtime.sale().method == Method::Reject {
+            return Err(Refusal::SaleRejects);
+        }
+        if !showtime.sale().waitlist {
+            return Err(Refusal::NoWaitlist);
+        }
+        if !showtime.is_waitlist_active() {
+            return Err(self.wrong_queue_state(id));
+        }
+        let queue = if kind == EntryKind::Wheelchair {
+            let queue = self.queue_of_wheelchair_users(showtime).ok_or(Refusal::WaitlistNotOpen)?;
+            if queue.sale().method != Method::Passthrough && !self.has_place_in(queue.id.own_queue(), user) {
+                return Err(Refusal::NoSuchTicket);
+            }
+            queue
+        } else if (kind == EntryKind::Immediate || self.is_waitlist_open(showtime)) && self.has_last_round_opened(id) {
+            self.queue(self.queue_of(id))
+        } else {
+            return Err(Refusal::WaitlistNotOpen);
+        };
+        if !queue.has_active_ticket(user) {
+            self.check_gate(queue.id.own_queue(), user)?;
+        }
+        Ok(self.require_single_position(user, |other| showtime.waitlist.has(other))?)
+    }
+
+    fn ended_categories(&self, id: ShowtimeId) -> Vec<CategoryId> {
+        self.attributes.get(&id).into_iter().flat_map(|it| &it.ended_days.categories).copied().collect()
+    }
+
+    /// Refuses a request that no refund could satisfy.
+    fn check_may_be_offered(&self, showtime: &Showtime, wish: SeatRequest, kind: EntryKind) -> Result<(), Refusal> {
+        if kind == EntryKind::Wheelchair && showtime.seats.layout().with_space.is_empty() {
+            return Err(Refusal::out_of_bounds("wheelchair", "the venue has no wheelchair spaces"));
+        }
+        let ended = self.ended_categories(showtime.id);
+        let has_ended = match wish.category {
+            Some(category) => ended.contains(&CategoryId(category)),
+            None => !ended.is_empty() && ended.len() == showtime.seat_map.categories.len(),
+        };
+        if has_ended && self.state.rules().ranks_waitlists {
+            return Err(Refusal::out_of_bounds("category", "its last entry day has ended"));
+        }
+        Ok(())
+    }
+
+    /// Adds an entry, or confirms an existing one. `email` is the address to which its offer will go.
+    pub(in crate::shard) fn join_waitlist(
+        &mut self,
+        args: &JoinWaitlist,
+        kind: EntryKind,
+        email: Option<&str>,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        check_text("category", args.category.as_deref().unwrap_or_default(), 0, 400)?;
+        let &JoinWaitlist { showtime: id, user, quantity, .. } = args;
+        let rules = self.state.rules();
+        let showtime = self.seated_showtime(id)?;
+        let sale = showtime.sale();
+        if !(1..=sale.seats_per_hold_max).contains(&quantity) {
+            let reason = format!("{quantity} is not between 1 and {}", sale.seats_per_hold_max);
+            return Err(Refusal::out_of_bounds("quantity", reason));
+        }
+        let category = showtime.category_named("category", args.category.as_deref())?;
+        let is_wheelchair = kind == EntryKind::Wheelchair;
+        let wish = SeatRequest { quantity, category, together: args.together || is_wheelchair };
+        if let Some(counter) = showtime.waitlist.entry_of(user) {
+            let is_same = self.entries.get(counter).is_some_and(|entry| entry.wish == wish)
+                && self.priority_of(counter).is_wheelchair == is_wheelchair;
+            let ahead = showtime.waitlist.ahead(user, is_wheelchair);
+            let entry = OfferId::new(self.state.group, counter);
+            return if is_same { Ok(Outcome::Waitlisted { entry, ahead }) } else { Err(Refusal::AlreadyExists) };
+        }
+        self.check_may_join(showtime, user, kind)?;
+        self.check_may_be_offered(showtime, wish, kind)?;
+        self.check_buyer_limit(showtime, user, quantity, 0)?;
+        if let Some(email) = email
+            && rules.ranks_waitlists
+        {
+            self.check_address_limit(id, email, quantity)?;
+        }
+        // While offers are pending, free seats are reserved for the waitlist, so the buyer cannot hold them directly.
+        if !is_wheelchair
+            && showtime.offers_due().is_none()
+            && u64::from(quantity) <= self.room_for_offer(showtime)
+            && showtime.satisfy(wish, rules).is_some()
+        {
+            return Err(Refusal::SeatsFit);
+        }
+        if showtime.waitlist.len() >= self.state.bounds.waitlist_len_max {
+            return Err(Refusal::AtCapacity { what: "entries of the waitlist".into() });
+        }
+
+        self.counters.offer += 1;
+        self.counters_dirty = true;
+        let counter = self.counters.offer;
+        let entry = Entry { showtime: id, user, wish, hold: None };
+        let priority = Priority { is_wheelchair, place: self.place_for_entry(id, user), skipped_for: None };
+        self.waitlist_records.store_priority(counter, priority);
+        let showtime = self.showtime_mut(id);
+        showtime.waitlist.add(counter, &entry, priority, showtime.taken_by(user));
+        let ahead = showtime.waitlist.ahead(user, is_wheelchair);
+        self.entries.insert(counter, entry);
+        let entry = OfferId::new(self.state.group, counter);
+        events.push(id, Event::WaitlistJoined { entry, user });
+        Ok(Outcome::Waitlisted { entry, ahead })
     }
 
     pub(in crate::shard) fn enter_waitlist(
         &mut self,
         args: &EnterWaitlist,
+        kind: EntryKind,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map_or(Ok(()), check_contact)?;
         let id = args.request.showtime;
         let user = args.request.user;
-        let address = args.contact.as_ref().and_then(|contact| contact.email.as_deref()).map(ExactAddress::of);
-        if address.is_some_and(|address| self.has_other_entry(id, user, address)) {
+        let email = args.contact.as_ref().and_then(|contact| contact.email.as_deref());
+        if email.is_some_and(|email| self.has_other_entry(id, user, ExactAddress::of(email))) {
             return Err(Refusal::AlreadyExists);
         }
-        let is_open = self.showtime(id).is_ok() && self.is_waitlist_open(id);
-        let outcome = self.join_waitlist(&args.request, is_open, events)?;
+        let outcome = self.join_waitlist(&args.request, kind, email, events)?;
 
         let showtime = &self.showtimes[&id];
+        let counter = showtime.waitlist.by_user[&user].rank.counter;
+        // A presale that reaches its cap must not open the list for the last round.
+        let is_exhausted =
+            self.is_exhausted(showtime) && (!self.state.rules().ranks_waitlists || self.has_last_round_opened(id));
         let records = &mut self.waitlist_records;
-        let counter = showtime.waitlist.by_user[&user].counter;
-        if showtime.is_sold_out() && !records.settings_of(id).has_sold_out {
+        if is_exhausted && !records.settings_of(id).has_sold_out {
             records.settings.insert([id.0], Settings { has_sold_out: true, ..records.settings_of(id) });
         }
         records.remove_contact(counter);
         if let Some(contact) = &args.contact {
-            records.by_address.extend(address_key(counter, contact));
-            records.contacts.insert(counter, GivenContact { given_at: self.state.now, contact: contact.clone() });
+            records.store_contact(counter, GivenContact { given_at: self.state.now, contact: contact.clone() });
         }
         Ok(outcome)
     }
 
     /// Whether another buyer's entry for the showtime has this address. Each unused duplicate would block a seat.
     fn has_other_entry(&self, id: ShowtimeId, user: UserId, address: ExactAddress) -> bool {
-        let counters = self.waitlist_records.by_address.range((address.0, 0)..=(address.0, u64::MAX));
-        counters.filter_map(|it| self.entries.get(it.1)).any(|entry| entry.showtime == id && entry.user != user)
+        let counters = self.waitlist_records.counters_of(address);
+        counters.filter_map(|it| self.entries.get(it)).any(|entry| entry.showtime == id && entry.user != user)
     }
 
     /// How long an offer made now stands.
@@ -139,7 +312,7 @@ impl Shard {
     pub(in crate::shard) fn waitlist_entry_of(&self, id: ShowtimeId, user: UserId) -> Option<WaitlistEntry> {
         let by_user = &self.showtimes.get(&id)?.waitlist.by_user;
         let found = self.identity.with_merged_guests(user).find_map(|user| by_user.get(&user))?;
-        self.waitlist_entry(OfferId::new(self.state.group, found.counter))
+        self.waitlist_entry(OfferId::new(self.state.group, found.rank.counter))
     }
 
     /// The entries whose contacts have this address, with the time at which each contact was stored.
@@ -147,7 +320,7 @@ impl Shard {
         &self,
         address: ExactAddress,
     ) -> impl Iterator<Item = (Timestamp, WaitlistEntry)> {
-        let counters = self.waitlist_records.by_address.range((address.0, 0)..=(address.0, u64::MAX)).map(|it| it.1);
+        let counters = self.waitlist_records.counters_of(address);
         counters.filter_map(|counter| {
             let entry = self.waitlist_entry(OfferId::new(self.state.group, counter))?;
             Some((self.waitlist_records.contacts.get(counter)?.given_at, entry))
@@ -172,7 +345,7 @@ impl Shard {
     pub(in crate::shard) fn waitlist_status(&self, id: ShowtimeId) -> Option<WaitlistStatus> {
         let showtime = self.showtimes.get(&id)?;
         let mut by_request = BTreeMap::new();
-        for (key, entries) in &showtime.waitlist.waiting {
+        for (key, entries) in showtime.waitlist.waiting.iter().filter(|(key, _)| !key.is_wheelchair) {
             *by_request.entry((key.wish.category, key.wish.quantity, key.wish.together)).or_default() +=
                 entries.len() as u64;
         }
@@ -184,10 +357,24 @@ impl Shard {
         });
         Some(WaitlistStatus {
             terms: self.waitlist_terms(id),
-            is_accepting: showtime.is_waitlist_active() && self.is_waitlist_open(id) && self.has_last_round_opened(id),
+            is_accepting: showtime.is_waitlist_active()
+                && self.is_waitlist_open(showtime)
+                && self.has_last_round_opened(id),
             waiting: showtime.waitlist.len() as u64,
             offered: (showtime.waitlist.by_user.len() - showtime.waitlist.len()) as u64,
             demand: demand.collect(),
+        })
+    }
+
+    pub(in crate::shard) fn waitlist_choices(&self, id: ShowtimeId) -> Option<WaitlistChoices> {
+        let showtime = self.seated_showtime(id).ok()?;
+        Some(WaitlistChoices {
+            takes_wheelchair_requests: self.state.rules().ranks_waitlists
+                && showtime.is_waitlist_active()
+                && !showtime.seats.layout().with_space.is_empty()
+                && self.queue_of_wheelchair_users(showtime).is_some(),
+            wheelchair_requests: showtime.waitlist.wheelchair_requests() as u64,
+            ended_categories: self.ended_categories(id),
         })
     }
 
@@ -195,13 +382,19 @@ impl Shard {
         self.waitlist_records.settings_of(id).terms
     }
 
-    /// Verifies that settings and contacts belong to existing showtimes and entries.
+    /// Verifies that settings, priorities and contacts belong to existing showtimes and entries.
     pub(in crate::shard) fn audit_waitlist_records(&self) -> Result<(), String> {
-        let WaitlistRecords { settings, contacts, .. } = &self.waitlist_records;
+        let WaitlistRecords { settings, contacts, priorities, skipped, ended, .. } = &self.waitlist_records;
         if let Some([id]) = settings.keys().find(|key| self.showtime(ShowtimeId(key[0])).is_err()) {
             return Err(format!("{} has waitlist settings and is missing", ShowtimeId(*id)));
         }
-        match contacts.iter().find(|(counter, _)| self.entries.get(*counter).is_none()) {
+        if let Some((counter, _)) = priorities.iter().find(|(counter, _)| self.entries.get(*counter).is_none()) {
+            return Err(format!("entry {counter} of the waitlist has a priority and is missing"));
+        }
+        if let Some((hold, counter)) = skipped.iter().find(|(hold, _)| self.live_hold(*hold).is_none()) {
+            return Err(format!("entry {counter} of the waitlist is skipped for {hold}, which has ended"));
+        }
+        match contacts.iter().find(|&(it, _)| self.entries.get(it).is_none() && ended.get(it).is_none()) {
             Some((counter, _)) => Err(format!("entry {counter} of the waitlist has a contact and is missing")),
             None => Ok(()),
         }

@@ -1,4 +1,4 @@
-//! The waitlist: freed seats are offered to the first entry that they satisfy, before other buyers can take them.
+//! The waitlist: freed seats are offered to the best-ranked entry that they satisfy, before other buyers can take them.
 //!
 //! ```text
 //!   waiting ──seats come free──▶ offered ──order──▶ accepted (gone)
@@ -12,32 +12,31 @@
 //! *due*, and seats that a waiting entry could get are withheld from other buyers.
 //!
 //! An entry names a quantity, an optional category, and whether the seats must be adjacent. It gets seats or places in
-//! one area, never a mixture. It never gets wheelchair spaces, companion seats, blocked seats or more than the buyer's
-//! limit. An offer is a hold. Closing the queue ends waiting entries permanently, but offers stand.
+//! one area, never a mixture. It never gets blocked seats, or more than the limits and the supply allow. Only a request for a
+//! wheelchair space gets such a space or a companion seat, and only while the queue has nothing open.
+//! An offer is a hold. Closing the queue ends waiting entries permanently, but offers stand.
+//!
+//! [`entry`] adds entries, [`ranking`] orders them, [`offers`] serves them, and [`endings`] removes them.
 
+pub(crate) mod endings;
 pub(crate) mod entry;
 mod notices;
+mod offers;
+mod ranking;
 
 use super::Shard;
-use super::deadlines::Due;
 use super::holds::count;
 use super::seat_state::Counts;
 use super::seat_state::layout::RESERVED;
 use super::showtime::Showtime;
-use super::waitlist_index::{BuyerEntry, Entry, MatchKey, SeatRequest, Waitlist};
+use super::waitlist_index::{Entry, MatchKey, SeatRequest, Waitlist};
 use crate::group_state::Events;
-use crate::protocol::validation::check_text;
 use crate::{
-    AreaId, BestSeats, CategoryId, Event, JoinWaitlist, LeaveWaitlist, Method, Millis, OfferId, Outcome, Places,
-    QueueState, Refusal, Rules, SEATS_PER_HOLD_MAX, SeatId, SeatList, SeatState, ShowtimeId, Timestamp, UserId,
-    WaitlistView,
+    AreaId, BestSeats, CategoryId, EntryEnding, Event, LeaveWaitlist, Method, OfferId, Outcome, Places, QueueState,
+    Refusal, Rules, SEATS_PER_HOLD_MAX, SeatId, SeatList, SeatState, ShowtimeId, Timestamp, UserId, WaitlistView,
 };
+use offers::{OFFERS_STEP, PAUSED_OFFERS_STEP};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The delay before the next step, when one step could not offer all free seats.
-const OFFERS_STEP: Millis = Millis(20);
-/// How often a sale that a restore has paused checks whether it may make its offers.
-const PAUSED_OFFERS_STEP: Millis = Millis::from_secs(10);
 
 impl Entry {
     /// Refuses an entry that does not fit the limits or the seat map.
@@ -89,7 +88,7 @@ impl Showtime {
             return promised;
         }
         let mut rooms: BTreeMap<Option<u16>, FreeCapacity> = BTreeMap::new();
-        for &MatchKey { wish, taken } in self.waitlist.waiting.keys() {
+        for &MatchKey { wish, taken, .. } in self.waitlist.waiting.keys().filter(|key| key.wants_ordinary_seats()) {
             if !promised.contains(&wish.category)
                 && self.is_within_buyer_limit(taken, wish.quantity)
                 && rooms.entry(wish.category).or_insert_with(|| self.free_capacity(wish.category)).can_satisfy(wish)
@@ -123,8 +122,8 @@ impl Showtime {
 
     /// Whether a waiting entry would take a place of this category.
     pub(super) fn is_wanted(&self, category: CategoryId) -> bool {
-        self.is_waitlist_active()
-            && self.waitlist.waiting.keys().any(|key| key.wish.category.is_none_or(|wanted| wanted == category.0))
+        let mut keys = self.waitlist.waiting.keys().filter(|key| !key.is_wheelchair);
+        self.is_waitlist_active() && keys.any(|key| key.wish.category.is_none_or(|wanted| wanted == category.0))
     }
 
     /// Free seats and places of a category, or of all.
@@ -136,20 +135,23 @@ impl Showtime {
         }
     }
 
-    /// Finds free seats or standing places that satisfy a request.
-    fn satisfy(&self, wish: SeatRequest, rules: Rules) -> Option<Places> {
-        if self.available(wish.category) < wish.quantity {
-            return None;
-        }
-        let best = BestSeats {
+    fn best_request(&self, wish: SeatRequest) -> BestSeats {
+        BestSeats {
             quantity: wish.quantity,
             category: wish.category.map(|category| self.seat_map.categories[usize::from(category)].name.clone()),
             section: None,
             accessible: false,
             companion: false,
             together: wish.together,
-        };
-        if let Ok(seats) = self.best_seats(&best, None, &[], rules) {
+        }
+    }
+
+    /// Finds free seats or standing places that satisfy a request.
+    fn satisfy(&self, wish: SeatRequest, rules: Rules) -> Option<Places> {
+        if self.available(wish.category) < wish.quantity {
+            return None;
+        }
+        if let Ok(seats) = self.best_seats(&self.best_request(wish), None, &[], rules) {
             return Some(Places { seats: seats.into(), areas: Vec::new() });
         }
         let areas = self.areas.iter().zip(&self.seat_map.areas).zip(0..);
@@ -176,67 +178,6 @@ fn includes_category(categories: &BTreeSet<Option<u16>>, category: u16) -> bool 
 }
 
 impl Shard {
-    /// Adds an entry. Unless `is_open`, only an existing entry is confirmed.
-    pub(super) fn join_waitlist(
-        &mut self,
-        args: &JoinWaitlist,
-        is_open: bool,
-        events: &mut Events,
-    ) -> Result<Outcome, Refusal> {
-        check_text("category", args.category.as_deref().unwrap_or_default(), 0, 400)?;
-        let showtime = self.seated_showtime(args.showtime)?;
-        let sale = showtime.sale();
-        if !(1..=sale.seats_per_hold_max).contains(&args.quantity) {
-            let reason = format!("{} is not between 1 and {}", args.quantity, sale.seats_per_hold_max);
-            return Err(Refusal::out_of_bounds("quantity", reason));
-        }
-        let category = showtime.category_named("category", args.category.as_deref())?;
-        let wish = SeatRequest { quantity: args.quantity, category, together: args.together };
-        if let Some(&BuyerEntry { counter, wish: before, .. }) = showtime.waitlist.by_user.get(&args.user) {
-            let is_same = before == wish;
-            let ahead = showtime.waitlist.ahead(counter);
-            let entry = OfferId::new(self.state.group, counter);
-            return if is_same { Ok(Outcome::Waitlisted { entry, ahead }) } else { Err(Refusal::AlreadyExists) };
-        }
-        if sale.method == Method::Reject {
-            return Err(Refusal::SaleRejects);
-        }
-        if !sale.waitlist {
-            return Err(Refusal::NoWaitlist);
-        }
-        if !showtime.is_waitlist_active() {
-            return Err(self.wrong_queue_state(args.showtime));
-        }
-        if !is_open || !self.has_last_round_opened(args.showtime) {
-            return Err(Refusal::WaitlistNotOpen);
-        }
-        let queue = self.queue_of(args.showtime);
-        if !self.queue(queue).has_active_ticket(args.user) {
-            self.check_gate(queue, args.user)?;
-        }
-        self.require_single_position(args.user, |other| showtime.waitlist.has(other))?;
-        self.check_buyer_limit(showtime, args.user, args.quantity, 0)?;
-        // While offers are pending, free seats are reserved for the waitlist, so the buyer cannot hold them directly.
-        if showtime.offers_due().is_none() && showtime.satisfy(wish, self.state.rules()).is_some() {
-            return Err(Refusal::SeatsFit);
-        }
-        if showtime.waitlist.len() >= self.state.bounds.waitlist_len_max {
-            return Err(Refusal::AtCapacity { what: "entries of the waitlist".into() });
-        }
-
-        self.counters.offer += 1;
-        self.counters_dirty = true;
-        let counter = self.counters.offer;
-        let entry = Entry { showtime: args.showtime, user: args.user, wish, hold: None };
-        let showtime = self.showtime_mut(args.showtime);
-        showtime.waitlist.add(counter, &entry, showtime.taken_by(args.user));
-        let ahead = showtime.waitlist.ahead(counter);
-        self.entries.insert(counter, entry);
-        let entry = OfferId::new(self.state.group, counter);
-        events.push(args.showtime, Event::WaitlistJoined { entry, user: args.user });
-        Ok(Outcome::Waitlisted { entry, ahead })
-    }
-
     pub(super) fn leave_waitlist(&mut self, args: &LeaveWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
         if args.entry.group() != self.state.group {
             return Err(Refusal::NoSuchEntry);
@@ -248,20 +189,13 @@ impl Shard {
             // Releasing the hold removes the entry as well.
             Some(hold) => self.release_unordered_hold(hold, events),
             None => {
-                let entry = self.remove_entry(args.entry.counter());
+                let entry = self.remove_entry(args.entry.counter(), Some(EntryEnding::Left));
                 events.push(entry.showtime, Event::WaitlistLeft { entry: args.entry, user: args.user });
                 // The pending step may be unnecessary if this was the last entry.
                 self.schedule_step(entry.showtime);
             }
         }
         Ok(Outcome::Done)
-    }
-
-    fn remove_entry(&mut self, counter: u64) -> Entry {
-        let entry = self.entries.remove(counter).expect("the caller found the entry");
-        self.showtime_mut(entry.showtime).waitlist.remove(entry.user);
-        self.waitlist_records.remove_contact(counter);
-        entry
     }
 
     /// Until when the entries of a closed sale wait for it to reopen.
@@ -284,119 +218,35 @@ impl Shard {
             return;
         }
         showtime.queue.record_step(now);
+        let ending = if self.is_replaced(id) { EntryEnding::Replaced } else { EntryEnding::SaleEnded };
         for counter in ended {
             self.inform_if_cancelled(counter, events);
-            let entry = self.remove_entry(counter);
+            let entry = self.remove_entry(counter, Some(ending));
             let offer = OfferId::new(self.state.group, counter);
             events.push(id, Event::WaitlistExpired { entry: offer, user: entry.user });
         }
     }
 
-    /// Ends an offer whose hold has ended. `to_event` builds the event.
-    pub(super) fn end_offer(
-        &mut self,
-        offer: Option<OfferId>,
-        to_event: impl FnOnce(OfferId, UserId) -> Event,
-        events: &mut Events,
-    ) {
-        if let Some(id) = offer {
-            let entry = self.remove_entry(id.counter());
-            events.push(entry.showtime, to_event(id, entry.user));
+    /// Ends an offer whose hold was released or has expired.
+    pub(super) fn end_offer(&mut self, offer: Option<OfferId>, ending: EntryEnding, events: &mut Events) {
+        let Some(entry) = offer else { return };
+        let Entry { showtime, user, .. } = self.remove_entry(entry.counter(), Some(ending));
+        let is_expired = ending == EntryEnding::OfferExpired;
+        events.push(
+            showtime,
+            if is_expired { Event::WaitlistExpired { entry, user } } else { Event::WaitlistLeft { entry, user } },
+        );
+    }
+
+    /// Ends an offer whose hold was ordered.
+    pub(super) fn accept_offer(&mut self, offer: Option<OfferId>, events: &mut Events) {
+        let Some(entry) = offer else { return };
+        let Entry { showtime, user, hold, .. } = self.remove_entry(entry.counter(), None);
+        hold.into_iter().for_each(|hold| self.resume_entries_skipped_for(hold));
+        if let Some(ranking) = self.ranking_of(showtime) {
+            self.revoke_places(ranking.round, user);
         }
-    }
-
-    /// The first entry that free seats satisfy.
-    fn next_offer(showtime: &Showtime) -> Option<(u64, SeatRequest)> {
-        if !showtime.is_waitlist_active() {
-            return None;
-        }
-        // Entries with the same key are equally satisfiable, so check only the first. There may be many keys, so do the
-        // cheapest check first: the counts, then a scan of the seats. The expensive seat search runs only if both pass.
-        let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
-        let mut rooms: BTreeMap<Option<u16>, FreeCapacity> = BTreeMap::new();
-        showtime.waitlist.heads.iter().find_map(|&(counter, MatchKey { wish, taken })| {
-            let available = *available.entry(wish.category).or_insert_with(|| showtime.available(wish.category));
-            if available < wish.quantity || !showtime.is_within_buyer_limit(taken, wish.quantity) {
-                return None;
-            }
-            let room = rooms.entry(wish.category).or_insert_with(|| showtime.free_capacity(wish.category));
-            if !room.can_satisfy(wish) {
-                return None;
-            }
-            Some((counter, wish))
-        })
-    }
-
-    /// Refreshes the free-seat cache of each category that could satisfy a waiting entry.
-    fn refresh_free_seat_caches(showtime: &mut Showtime) {
-        let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
-        let mut wanted = BTreeSet::new();
-        for &(_, MatchKey { wish, taken }) in &showtime.waitlist.heads {
-            let available = *available.entry(wish.category).or_insert_with(|| showtime.available(wish.category));
-            if available >= wish.quantity && showtime.is_within_buyer_limit(taken, wish.quantity) {
-                wanted.insert(wish.category);
-            }
-        }
-        wanted.into_iter().for_each(|category| showtime.refresh_free_room(category));
-    }
-
-    /// Sets, moves or removes the deadline of the next offers.
-    fn set_offers_due(&mut self, id: ShowtimeId, at: Option<Timestamp>) {
-        self.showtime_mut(id).set_offers_due(at);
-        self.deadlines.replace(None, at, Due::Offers(id));
-    }
-
-    /// Makes the offers left over from the previous step. The caller has already removed the deadline.
-    pub(super) fn resume_offers(&mut self, id: ShowtimeId) {
-        self.set_offers_due(id, None);
-        self.freed.insert(id);
-    }
-
-    /// Offers free seats to waiting entries, first come, first served, up to the per-step limit.
-    pub(super) fn make_offers(&mut self, events: &mut Events) {
-        while let Some(id) = self.freed.pop_first() {
-            self.block_removed_seats(id, events);
-            self.withhold_ended_places(id, events);
-            let offers = |showtime: &Showtime| showtime.is_waitlist_active() && showtime.waitlist.len() > 0;
-            if !self.showtimes.get(&id).is_some_and(|showtime| offers(showtime) && showtime.offers_due().is_none()) {
-                continue;
-            }
-            loop {
-                let is_last = self.offers_left == 0;
-                let showtime = self.showtime_mut(id);
-                Self::refresh_free_seat_caches(showtime);
-                let Some((counter, wish)) = Self::next_offer(showtime) else { break };
-                if self.is_paused_by_restore(id) {
-                    self.set_offers_due(id, Some(self.state.now + PAUSED_OFFERS_STEP));
-                    break;
-                }
-                if is_last {
-                    self.set_offers_due(id, Some(self.state.now + OFFERS_STEP));
-                    break;
-                }
-                self.offers_left -= 1;
-                let offer = OfferId::new(self.state.group, counter);
-                let user = self.entries.get(counter).expect("the entry was just found").user;
-                // The waitlist index counts places per user id. End the entry if the buyer would exceed the limit
-                // across all of their ids, or across the dates of a tour.
-                if self.check_buyer_limit(&self.showtimes[&id], user, wish.quantity, 0).is_err() {
-                    self.remove_entry(counter);
-                    events.push(id, Event::WaitlistExpired { entry: offer, user });
-                    continue;
-                }
-                let rules = self.state.rules();
-                let showtime = self.showtime_mut(id);
-                showtime.cache_best_runs(wish.quantity, rules);
-                let places = showtime.satisfy(wish, rules).expect("the entry was chosen because it fits");
-                let ttl = self.offer_ttl(id);
-                let hold = self.create_hold(id, user, None, places.clone(), ttl, events);
-                self.holds.get_mut(hold.counter()).expect("the entry was just inserted").offer = Some(offer);
-                self.entries.get_mut(counter).expect("the entry was just found").hold = Some(hold);
-                self.showtime_mut(id).waitlist.stop_waiting(user);
-                let expires_at = self.state.now + ttl;
-                events.push(id, Event::WaitlistOffered { entry: offer, user, hold, places, expires_at });
-            }
-        }
+        events.push(showtime, Event::WaitlistAccepted { entry, user });
     }
 
     pub(super) fn waitlist_view(&self, id: OfferId) -> Option<WaitlistView> {
@@ -412,12 +262,26 @@ impl Shard {
             quantity: entry.wish.quantity,
             category: entry.wish.category.map(CategoryId),
             together: entry.wish.together,
-            ahead: entry.hold.is_none().then(|| waitlist.ahead(id.counter())),
+            ahead: entry
+                .hold
+                .is_none()
+                .then(|| waitlist.ahead(entry.user, self.priority_of(id.counter()).is_wheelchair)),
             hold: entry.hold,
         })
     }
 
-    /// Checks that entries and offers are consistent, and that no entry is waiting for seats that are free.
+    /// Checks that no entry of these showtimes is waiting for seats that it could be offered.
+    pub(super) fn audit_offers(&self, is_checked: impl Fn(&Showtime) -> bool) -> Result<(), String> {
+        // While offers are due, entries may wait for seats that are free.
+        let mut settled =
+            self.showtimes.iter().map(|(_, it)| it).filter(|it| it.offers_due().is_none() && is_checked(it));
+        match settled.find_map(|showtime| self.next_offer(showtime)) {
+            Some((counter, _)) => Err(format!("entry {counter} of the waitlist waits for seats that are free")),
+            None => Ok(()),
+        }
+    }
+
+    /// Checks that entries and offers are consistent.
     pub(super) fn audit_waitlists(&self) -> Result<(), String> {
         let mut waitlists: BTreeMap<ShowtimeId, Waitlist> = BTreeMap::new();
         for (counter, entry) in self.entries.iter() {
@@ -432,7 +296,7 @@ impl Shard {
                 return Err(format!("{} waits twice", entry.user));
             }
             let taken = self.showtimes.get(&entry.showtime).map_or(0, |showtime| showtime.taken_by(entry.user));
-            waitlist.add(counter, entry, taken);
+            waitlist.add(counter, entry, self.priority_of(counter), taken);
             let offer = OfferId::new(self.state.group, counter);
             if let Some(id) = entry.hold {
                 let hold = self.live_hold(id).filter(|hold| hold.offer == Some(offer));
@@ -464,13 +328,9 @@ impl Shard {
                     return Err(format!("offers of {id} are due, and no step can have left any"));
                 }
             }
-            // While offers are due, entries may wait for seats that are free.
-            if showtime.offers_due().is_none()
-                && let Some((counter, _)) = Self::next_offer(showtime)
-            {
-                return Err(format!("entry {counter} of the waitlist waits for seats that are free"));
-            }
         }
+        // A restore can change the supply outside a step, and the data must load all the same.
+        self.audit_offers(|it| self.tour_of(it.id).is_none() && it.waitlist.wheelchair_requests() == 0)?;
         if waitlists.is_empty() { Ok(()) } else { Err("a waitlist without a showtime".into()) }
     }
 }

@@ -32,7 +32,7 @@ impl Shard {
         let notice = &mut self.attributes.get_or_default(id).waitlist_notice;
         let mut rest = showtime.waitlist.by_user.range(notice.map_or(UserId(0), |it| it.from)..);
         let batch: Vec<_> =
-            rest.by_ref().take(self.state.bounds.ended_per_step).map(|(&user, it)| (user, it.counter)).collect();
+            rest.by_ref().take(self.state.bounds.ended_per_step).map(|(&user, it)| (user, it.rank.counter)).collect();
         *notice = rest.next().map(|(&from, _)| WaitlistNotice { due_at: self.state.now + STEP_PAUSE, from });
         self.deadlines.replace(None, notice.map(|it| it.due_at), Due::WaitlistNotice(id));
         let takes_place = showtime.require_not_cancelled().is_ok();
@@ -55,7 +55,7 @@ impl Shard {
         if self.state.rules().informs_waitlists
             && self.seated_showtime(id).is_ok_and(|it| it.require_not_cancelled().is_err())
         {
-            if let Some(GivenContact { given_at, contact }) = self.waitlist_records.contacts.get(counter).cloned() {
+            if let Some(GivenContact { given_at, contact }) = self.waitlist_records.remove_contact(counter) {
                 self.store_contact(id, user, Some(&contact), given_at);
             }
             let entry = OfferId::new(self.state.group, counter);
