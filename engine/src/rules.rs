@@ -229,6 +229,10 @@ pub struct Rules {
     pub repeats_confirmations: bool,
     /// Registrations and changes of address have their own email quota, apart from magic links and password resets.
     pub separates_email_quotas: bool,
+    /// Reserved wheelchair spaces, and the places that a ballot has promised to its winners, are not open to other buyers.
+    pub checks_supply: bool,
+    /// A cancellation releases the showtime's baskets, and its places stop counting against a tour's limit at once.
+    pub releases_cancelled_baskets: bool,
     /// A tour's waitlists follow the draw. Every waitlist follows the supply, the limit per address and ended days, and skips
     /// an entry whose buyer has another offer. Without this rule, such an entry can end.
     pub ranks_waitlists: bool,
@@ -335,6 +339,8 @@ impl Rules {
             corrects_unconfirmed_addresses: is_seventh,
             repeats_confirmations: is_seventh,
             separates_email_quotas: is_seventh,
+            checks_supply: is_seventh,
+            releases_cancelled_baskets: is_seventh,
             ranks_waitlists: is_seventh,
             emails_ended_entries: is_seventh,
         }

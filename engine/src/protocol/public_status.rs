@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 /// For this many people at the front of a queue, [`QueueProfile::ahead_of`] is within 10% or five people.
 pub const CLOSELY_COUNTED_MAX: u64 = 1_000;
 
-/// The answer to [`ShardQuery::PublicStatus`](crate::ShardQuery::PublicStatus).
+/// The answer to [`ShardQuery::SaleStatus`](crate::ShardQuery::SaleStatus).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PublicStatus {
     /// The answer to [`ShardQuery::Showtime`](crate::ShardQuery::Showtime).
@@ -43,6 +43,13 @@ pub struct SaleStatus {
     pub tour: Option<Box<crate::TourStatus>>,
     /// What buyers may do with their passes. A round has those of its date if only one is on sale.
     pub pass_rules: crate::PassRules,
+    /// What the queue has left to sell.
+    pub supply: crate::Supply,
+    /// How many of each category's available seats are reserved wheelchair spaces and companion seats. A round has those
+    /// of its date if only one is on sale.
+    pub reserved: Vec<u32>,
+    /// Whether wheelchair spaces or companion seats are free, reserved or not, and nothing else is.
+    pub has_only_accessible: bool,
 }
 
 impl PublicStatus {
@@ -76,6 +83,9 @@ impl PublicStatus {
             code_owner: None,
             tour: None,
             pass_rules: crate::PassRules::default(),
+            supply: crate::Supply::default(),
+            reserved: Vec::new(),
+            has_only_accessible: false,
         };
         Self { view, sale }
     }

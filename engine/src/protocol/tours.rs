@@ -122,6 +122,8 @@ pub enum TourChange {
     NoteInvitation(crate::TicketId, crate::InvitationResult),
     /// Counts all of a ballot's unsent invitations as undeliverable, so that their turns can expire.
     StopWaiting(ShowtimeId),
+    /// Sets or removes a round's cap. Buyers keep the places that are above a lowered cap. Needs level 7.
+    SetCap(crate::QueueId, Option<crate::RoundCap>),
 }
 
 /// Assigns the id and the group of a tour without dates. Returns [`Outcome::TourCreated`](crate::Outcome::TourCreated).
@@ -211,6 +213,10 @@ pub struct RoundStatus {
     pub opens_at: Option<Timestamp>,
     /// `None` unless the round is a ballot.
     pub ballot: Option<crate::BallotStatus>,
+    /// The most that its buyers may hold and buy.
+    pub cap: Option<crate::RoundCap>,
+    /// The places that its buyers hold or have bought, without those of cancelled dates.
+    pub taken: u64,
 }
 
 /// What a date of a tour has left.
@@ -218,10 +224,8 @@ pub struct RoundStatus {
 pub struct DateStatus {
     /// The date.
     pub showtime: ShowtimeId,
-    /// Its free places.
-    pub available: u32,
-    /// Its held places, which may become free.
-    pub held: u32,
+    /// What the round whose status this is has left on the date. A date's status shows the current round.
+    pub supply: crate::Supply,
     /// See [`PriceList::range`](crate::PriceList::range).
     pub prices: Option<[Money; 2]>,
     /// Whether it has a waitlist.

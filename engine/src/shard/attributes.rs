@@ -69,6 +69,10 @@ attributes! {
         /// See [`ShowtimeChange::FormerSales`](crate::ShowtimeChange::FormerSales). It includes their own former sales.
         former_sales: std::collections::BTreeSet<ShowtimeId>,
         waitlist_ranking: Option<WaitlistRanking>,
+        /// Only a round has this.
+        cap: Option<crate::RoundCap>,
+        /// When the next batch of a cancelled showtime's baskets is released.
+        baskets_due: Option<Timestamp>,
     }
 }
 

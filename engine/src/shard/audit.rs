@@ -38,6 +38,7 @@ impl Shard {
     pub(super) fn audit_showtimes(&self) -> Result<(), String> {
         self.audit_tours()?;
         self.audit_holds()?;
+        self.audit_round_places()?;
         self.audit_waitlists()?;
         self.audit_offers(|_| true)?;
         self.audit_waitlist_records()?;

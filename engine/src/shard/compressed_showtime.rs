@@ -73,6 +73,7 @@ impl Showtime {
         self.updated_at <= before
             && !matches!(self.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
             && self.live_holds == 0
+            && self.queue.winner_places.is_empty()
             && self.waitlist.len() == 0
             && self.lottery_due.is_none()
             && self.queue.head.joined + self.orders.len() as u64 <= RECORDS_MAX
@@ -179,7 +180,7 @@ impl CompressedShowtime {
         showtime.buyers.extend(buyers.into_iter().map(buyer));
         showtime.addresses = addresses;
         showtime.is_former_sale = is_former_sale;
-        showtime.step_due = Shard::compute_step_due(&showtime, showtime.free_seats_for_admission(), None);
+        showtime.step_due = Shard::compute_step_due(&showtime, showtime.own_call_limit(), None);
         showtime
     }
 }

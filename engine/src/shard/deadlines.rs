@@ -10,6 +10,8 @@ pub(crate) enum Due {
     Phase(ShowtimeId),
     /// A category's last entry day ends.
     EntryEnd(ShowtimeId),
+    /// Reserved wheelchair spaces and companion seats go on general sale.
+    AccessibleRelease(ShowtimeId),
     /// Buyers can start joining the queue.
     Prequeue(ShowtimeId),
     /// A FIFO queue runs its [lottery](super::queue_commands::lottery), which shuffles the buyers who joined in the first minute so
@@ -37,6 +39,8 @@ pub(crate) enum Due {
     Unfreeze(ShowtimeId),
     /// The next batch of a cancelled showtime's orders is refunded.
     RefundBatch(ShowtimeId),
+    /// The next batch of a cancelled showtime's baskets is released.
+    BasketRelease(ShowtimeId),
     /// The next notification batch runs, which notifies ticket holders or erases expired contact details.
     Notifications(ShowtimeId),
     /// A buyer is reminded of an unpaid bank transfer.

@@ -49,6 +49,7 @@ pub(crate) mod seat_state;
 mod shops;
 mod showtime;
 mod showtime_store;
+mod supply;
 mod tax;
 mod tours;
 mod waitlist;
@@ -227,6 +228,7 @@ impl Shard {
         self.offers_left = self.state.bounds.offers_per_step;
         let mut events = std::mem::take(&mut self.events);
         let result = self.dispatch(command, &mut events);
+        self.reserve_accessible_seats(&events);
         self.make_offers(&mut events);
         self.reschedule_admission(&events);
         assert!(result.is_ok() || events.0.is_empty(), "a refused command leaves no trace");
@@ -256,6 +258,9 @@ impl Shard {
         }
         if rules.ranks_waitlists && !before.ranks_waitlists {
             self.start_ranking_waitlists();
+        }
+        if rules.checks_supply && !before.checks_supply {
+            self.start_checking_supply();
         }
         // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
         if level_before < 3 && rules != before {
@@ -324,6 +329,8 @@ impl Shard {
                 Due::Phase(showtime) => self.begin_next_phase(showtime, &mut events),
                 Due::EntryEnd(showtime) => self.end_entry_day(showtime),
                 Due::EndedEntry(counter) => self.expire_ended_entry(counter),
+                Due::AccessibleRelease(showtime) => self.release_accessible_seats(showtime),
+                Due::BasketRelease(showtime) => self.release_next_baskets(showtime, &mut events),
                 Due::Invoice(order) => self.expire_invoice(order),
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),

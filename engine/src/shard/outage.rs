@@ -93,6 +93,8 @@ impl Shard {
             | Due::EndedEntry(_)
             | Due::Phase(_)
             | Due::EntryEnd(_)
+            | Due::AccessibleRelease(_)
+            | Due::BasketRelease(_)
             | Due::CodeRelease(_)
             | Due::WaitlistNotice(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,

@@ -47,7 +47,9 @@ impl Shard {
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
             ShardQuery::SalesValues { showtime, days } => return self.sales_with_revenue(*showtime, days),
             ShardQuery::Repayment(id) => return self.refund_progress(*id),
-            ShardQuery::Terms(id) => ShardAnswer::Terms(of(id).map(|showtime| Box::new(showtime.terms()))),
+            ShardQuery::Terms(id) => {
+                ShardAnswer::Terms(of(id).map(|showtime| Box::new(showtime.terms(&self.supply(showtime)))))
+            }
             &ShardQuery::Link(order) => ShardAnswer::Link(self.link_generation(order).ok()),
             &ShardQuery::Picture(organisation, event) => {
                 ShardAnswer::Picture(self.pictures.get(organisation, event).cloned())
@@ -105,7 +107,10 @@ impl Shard {
                 ShardAnswer::Showtime(of(id).map(|showtime| Box::new(self.showtime_view(showtime))))
             }
             ShardQuery::PublicStatus(id, now) => {
-                ShardAnswer::PublicStatus(of(id).map(|showtime| Box::new(self.public_status(showtime, *now))))
+                ShardAnswer::PublicStatus(of(id).map(|showtime| Box::new(self.public_status(showtime, *now).into())))
+            }
+            ShardQuery::SaleStatus(id, now) => {
+                ShardAnswer::SaleStatus(of(id).map(|showtime| Box::new(self.public_status(showtime, *now))))
             }
             ShardQuery::Seats(id) => ShardAnswer::Seats(of(id).map(|showtime| {
                 let states = showtime.seats.states();
@@ -267,7 +272,7 @@ impl Shard {
             };
         let ahead = if is_closed { None } else { place.map(|place| showtime.queue.ahead(place)) };
         // A ballot calls as turns end, over days, so its recent pace predicts nothing.
-        let is_stalled = self.free_seats_for(showtime) == 0 || self.ballot(showtime.id).is_some();
+        let is_stalled = self.call_limit(showtime) == 0 || self.ballot(showtime.id).is_some();
         let eta = |ahead| match is_stalled {
             true => None,
             false => showtime.queue.eta_secs(ahead, self.state.now, showtime.sale()),
@@ -385,9 +390,13 @@ impl Shard {
         status.sale.code_owner =
             self.attributes.get(&showtime.id).and_then(|it| it.code_owner).map(crate::QueueId::showtime);
         status.sale.queue = queue.queue.profile();
+        status.sale.supply = self.supply(showtime);
+        status.sale.reserved = self.showtimes[&priced].reserved_by_category();
+        status.sale.has_only_accessible = showtime.has_only_accessible();
         status.sale.pass_rules = self.pass_rules(priced);
         status.sale.folds_gmail_dots = showtime.folds_gmail_dots(self.state.rules());
-        status.sale.tour = self.tour_of(showtime.id).map(|tour| Box::new(self.tour_status(tour, now)));
+        status.sale.tour =
+            self.tour_of(showtime.id).map(|tour| Box::new(self.tour_status(tour, queue.id.own_queue(), now)));
         status
     }
 

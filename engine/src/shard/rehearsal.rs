@@ -69,6 +69,7 @@ impl Shard {
             OrderState::PendingPayment => drop(self.free_hold(order.hold)),
             OrderState::Completed => {
                 self.update_address_count(id, |taken| taken - count(&order.places));
+                self.count_order_places(id, crate::SeatState::Sold, crate::SeatState::Available, count(&order.places));
                 let showtime = self.showtime_mut(order.showtime);
                 showtime.take_back(&order.places);
                 showtime.change_taken(order.user, |taken| taken - count(&order.places));

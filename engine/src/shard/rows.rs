@@ -256,6 +256,7 @@ impl Shard {
         self.waitlist_records.finish_load();
         self.audit_relays().and_then(|()| self.audit_notifications()).map_err(corrupt_state)?;
         self.audit_tours().map_err(corrupt_state)?;
+        self.load_round_places();
         let steps: Vec<_> = self.showtimes.iter().map(|(_, showtime)| self.step_due_of(showtime)).collect();
         for ((_, showtime), step_due) in self.showtimes.iter_mut_for_load().zip(steps) {
             showtime.step_due = step_due;
@@ -280,6 +281,7 @@ impl Shard {
             .chain(self.waitlist_notice_deadlines())
             .chain(self.ended_entry_deadlines())
             .chain(self.phase_deadlines())
+            .chain(self.basket_release_deadlines())
             .chain(self.code_release_deadlines())
             .chain(self.entry_end_deadlines());
         let mut deadlines = Deadlines::from_all(stored.chain(self.receipts.deadlines(self.state.group)).collect());
@@ -317,6 +319,7 @@ impl Showtime {
             (self.step_due, Due::Admission(id)),
             (self.lottery_due, Due::Lottery(id)),
             (self.offers_due(), Due::Offers(id)),
+            (self.accessible_until.get(), Due::AccessibleRelease(id)),
             (self.refund_batch_due(), Due::RefundBatch(id)),
             (self.temporary.get().map(|run| run.purge_at), Due::Purge(id)),
         ] {

@@ -115,7 +115,9 @@ fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
         Refusal::Pricing(_) => Some(Refusal::Counter(crate::CounterRefusal::OrderChanged)),
         Refusal::Counter(_) => Some(Refusal::DuplicateRefund),
         Refusal::DuplicateRefund => Some(Refusal::EditConflict),
-        Refusal::EditConflict => None,
+        Refusal::EditConflict => Some(Refusal::CapReached { available: MARK }),
+        Refusal::CapReached { .. } => Some(Refusal::SeatsPromised { available: MARK }),
+        Refusal::SeatsPromised { .. } => None,
     }
 }
 

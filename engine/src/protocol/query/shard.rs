@@ -339,9 +339,8 @@ queries! {
             => Amount: Result<Money, Refusal>;
         /// The real showtimes whose open queue has at least this many uncalled buyers, and has changed since this time.
         BusyQueues(len_min: u64, since: Timestamp) as GetBusyQueues => Showtimes: Vec<ShowtimeId>;
-        /// Everything public about a sale, with its prices at this time.
-        PublicStatus(id: ShowtimeId, now: Timestamp) as GetPublicStatus in id.group()
-            => PublicStatus: Option<Box<crate::PublicStatus>>;
+        /// Superseded.
+        PublicStatus(id: ShowtimeId, now: Timestamp);
         /// The write-offs of a showtime's orders.
         WriteOffs(id: ShowtimeId) as GetWriteOffs in id.group() => WriteOffs: Vec<crate::WriteOff>;
         /// Superseded.
@@ -394,6 +393,9 @@ queries! {
         /// Why a waitlist entry has ended, and whom to tell.
         EndedWaitlistEntry(id: OfferId) as GetEndedWaitlistEntry in id.group()
             => EndedWaitlistEntry: Option<Box<crate::EndedWaitlistEntry>>;
+        /// Everything public about a sale, with its prices at this time.
+        SaleStatus(id: ShowtimeId, now: Timestamp) as GetPublicStatus in id.group()
+            => SaleStatus: Option<Box<crate::PublicStatus>>;
     }
 }
 
@@ -647,7 +649,7 @@ pub enum ShardAnswer {
     /// The orders that have scanned tickets, with their number, and the next cursor.
     CheckInCounts(Vec<(OrderId, u32)>, Option<u64>),
     /// The answer to [`ShardQuery::PublicStatus`].
-    PublicStatus(Option<Box<crate::PublicStatus>>),
+    PublicStatus(Option<Box<crate::FormerStatus>>),
     /// The answer to [`ShardQuery::WriteOffs`], by order.
     WriteOffs(Vec<crate::WriteOff>),
     /// The accounts of the orders that have counter entries.
@@ -680,4 +682,6 @@ pub enum ShardAnswer {
     WaitlistChoices(Option<crate::WaitlistChoices>),
     /// The answer to [`ShardQuery::EndedWaitlistEntry`].
     EndedWaitlistEntry(Option<Box<crate::EndedWaitlistEntry>>),
+    /// The answer to [`ShardQuery::SaleStatus`].
+    SaleStatus(Option<Box<crate::PublicStatus>>),
 }

@@ -294,6 +294,20 @@ pub enum Refusal {
     /// A field that the command would overwrite no longer has the value that the sender read.
     #[error("somebody else has changed this in the meantime")]
     EditConflict,
+
+    /// The places would exceed the cap of the buyer's round.
+    #[error("the round's cap leaves only {available} more places")]
+    CapReached {
+        /// How many more places the buyer can take on this date.
+        available: u32,
+    },
+
+    /// The places are needed for the winners of a ballot whose invitations are still valid.
+    #[error("the winners of a ballot leave only {available} more places")]
+    SeatsPromised {
+        /// How many more places the buyer can take on this date.
+        available: u32,
+    },
 }
 
 impl From<crate::PricingRefusal> for Refusal {
@@ -382,6 +396,8 @@ impl Refusal {
             Self::LeavesOrphan { .. } => 5030,
             Self::NoSeatsFit => 5040,
             Self::AreaFull { .. } => 5050,
+            Self::CapReached { .. } => 5054,
+            Self::SeatsPromised { .. } => 5056,
             Self::SeatsFit => 5060,
             // Holds, orders and money.
             Self::HoldHasOrder => 6000,

@@ -276,6 +276,7 @@ impl Shard {
         showtime.sell(&places);
         showtime.change_taken(user, |taken| taken + count(&places));
         self.update_address_count(id, |taken| taken + count(&places));
+        self.count_order_places(id, crate::SeatState::Available, crate::SeatState::Sold, count(&places));
         events.push(showtime_id, Event::SeatsPurchased { order: id, places });
         self.take_back(id, voided.iter().copied().collect(), Some(voided), REASON, events);
         added

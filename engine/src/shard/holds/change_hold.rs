@@ -4,7 +4,7 @@ use super::hold_seats::check_choice;
 use super::{apply_place_changes, count, sorted_union};
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{ChangeHold, Event, HoldId, Outcome, Places, Refusal, SeatChoice, SeatId};
+use crate::{ChangeHold, Event, HoldId, Outcome, Places, Refusal, SeatChoice, SeatId, SeatState};
 
 impl Shard {
     pub(crate) fn change_hold(&mut self, args: &ChangeHold, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -61,6 +61,7 @@ impl Shard {
                 return Err(Refusal::AreaFull { available });
             }
         }
+        self.check_supply(showtime, self.claimant_of(args.hold, hold.ticket), &added, &removed)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
@@ -90,6 +91,8 @@ impl Shard {
         let hold = self.holds.get_mut(hold_id.counter()).expect("the caller found the hold");
         hold.places = places;
         hold.total = total;
+        self.count_hold_places(hold_id, SeatState::Held, SeatState::Available, count(&removed));
+        self.count_hold_places(hold_id, SeatState::Available, SeatState::Held, count(&added));
         self.resume_entries_skipped_for(hold_id);
         if removed != Places::default() {
             self.freed.insert(id);

@@ -7,6 +7,7 @@ use crate::shard::Shard;
 use crate::shard::queue::TicketStanding;
 use crate::shard::queue_commands::leave_queue::standing_of;
 use crate::shard::showtime::Showtime;
+use crate::shard::supply::Claimant;
 use crate::{
     BestSeats, HoldSeats, HoldWithLatestTicket, Method, Outcome, Places, QueueState, Refusal, Rules,
     SEATS_PER_HOLD_MAX, SeatChoice, SeatId, SeatList, ShowtimeId, TicketId, UserId,
@@ -50,6 +51,7 @@ impl Shard {
                 return Err(Refusal::LeavesOrphan { seats: alone });
             }
         }
+        self.check_supply(showtime, Claimant::in_turn(turn), &places, &Places::default())?;
         self.require_not_withheld(args.showtime, &places)?;
 
         // Mutate and emit events.
@@ -137,8 +139,9 @@ impl Shard {
             QueueState::Closed if turn.is_some() && queue.is_superseded() => {}
             _ => return Err(self.wrong_queue_state(queue.id)),
         }
-        let is_passing =
-            channel.is_some() && showtime.channel_codes_bypass_queue() && queue.queue.head.state == QueueState::Open;
+        let is_passing = channel.is_some()
+            && showtime.channel_codes_bypass_queue(&self.supply(showtime))
+            && queue.queue.head.state == QueueState::Open;
         if has_queue && turn.is_none() && !is_passing { Err(Refusal::NotAdmitted) } else { Ok(()) }
     }
 }
@@ -160,9 +163,9 @@ impl Showtime {
     }
 
     /// Whether buyers with a channel code may hold seats without a queue ticket. This applies only when no other seats
-    /// are free: no waiting buyer loses out, and the queue would never call the code holders.
-    pub(crate) fn channel_codes_bypass_queue(&self) -> bool {
-        self.queue.allows_channel_bypass() && !self.has_free_seats()
+    /// are open: no waiting buyer loses out, and the queue would never call the code holders.
+    pub(crate) fn channel_codes_bypass_queue(&self, supply: &crate::Supply) -> bool {
+        self.queue.allows_channel_bypass() && supply.open == 0
     }
 
     /// The places that a choice names. Empty for a best-seat search, which runs only after the buyer is validated.

@@ -139,6 +139,7 @@ impl Shard {
         self.deadlines.insert(expires_at, Due::Hold(id));
 
         events.push(showtime_id, Event::SeatsHeld { hold: id, user, places: places.clone(), expires_at });
+        let held = count(&places);
         let hold = Hold {
             showtime: showtime_id,
             user,
@@ -152,6 +153,7 @@ impl Shard {
             offer: None,
         };
         self.holds.insert(id.counter(), hold);
+        self.count_hold_places(id, SeatState::Available, SeatState::Held, held);
         id
     }
 
@@ -179,6 +181,7 @@ impl Shard {
     /// Removes a hold and frees its places.
     pub(super) fn free_hold(&mut self, id: HoldId) -> Hold {
         let hold = self.close_hold(id);
+        self.count_freed_places(id, &hold);
         let showtime = self.showtime_mut(hold.showtime);
         showtime.release(&hold.places);
         showtime.change_taken(hold.user, |taken| taken - count(&hold.places));
@@ -213,7 +216,7 @@ impl Shard {
         events.push(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
         self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
         self.end_offer(hold.offer, EntryEnding::Left, events);
-        self.end_admission_if_bought(self.ticket_of_hold(id, &hold), events);
+        self.end_admission_after(id, &hold, events);
         self.tours.hold_rounds.remove(id.counter());
     }
 
@@ -225,7 +228,7 @@ impl Shard {
         events.push(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
         self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
         self.end_offer(hold.offer, EntryEnding::OfferExpired, events);
-        self.end_admission_if_bought(self.ticket_of_hold(id, &hold), events);
+        self.end_admission_after(id, &hold, events);
         self.tours.hold_rounds.remove(id.counter());
     }
 }

@@ -43,6 +43,7 @@ impl Model {
             let reported = Cancellation { at: now, reason: args.reason.clone() };
             self.show_mut(id).cancellation =
                 Some(ModelCancellation { details: reported, remaining_orders: left, step_at: now });
+            self.show_mut(id).baskets_due = (self.level >= 7 && !self.baskets(id).is_empty()).then_some(now);
             let was_closed = self.shows[&id].state == QueueState::Closed;
             if !was_closed {
                 self.close(id);
@@ -149,6 +150,7 @@ impl Model {
                 let show = self.show_mut(showtime);
                 show.accessible_hours = accessible_hours.unwrap_or(show.accessible_hours);
                 show.counts_addresses = counts_addresses.unwrap_or(show.counts_addresses);
+                self.update_accessible_release(args.showtime);
                 Ok(outcome)
             }
         }
@@ -192,14 +194,12 @@ impl Model {
     pub(crate) fn terms(&self, id: ShowtimeId) -> ShowtimeTerms {
         let show = &self.shows[&id];
         let view = self.showtime_view(id);
+        let supply = self.supply(id);
         ShowtimeTerms {
             prices: show.prices.clone(),
             earlier: show.earlier_prices.clone(),
             cancellation: show.cancellation.as_ref().map(|cancellation| cancellation.details.clone()),
-            is_sold_out: self
-                .category_counts(id)
-                .iter()
-                .all(|counts| counts.available == 0 && (counts.held == 0 || view.sale.waitlist)),
+            is_sold_out: supply.is_sold_out() || view.sale.waitlist && supply.shortage == Some(Shortage::InBaskets),
             lets_codes_pass: self.codes_bypass_queue(id),
             transfer: self.transfers.get(&id).copied(),
             updated_at: self.events_of(id).last().unwrap().at,

@@ -164,7 +164,13 @@ impl Model {
         if args.history == 0 {
             return Err(bounds("history", "0 is no name"));
         }
+        let starts_checking_supply = self.level < 7 && args.to >= 7;
         self.level = self.level.max(args.to);
+        for id in Vec::from_iter(self.tours.keys().flat_map(|&tour| self.dates(tour))) {
+            if starts_checking_supply && self.shows[&id].state != QueueState::Closed {
+                self.update_accessible_release(id);
+            }
+        }
         if self.history == 0 {
             self.history = args.history;
         }

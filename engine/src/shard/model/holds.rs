@@ -2,6 +2,7 @@
 
 use super::layout::{AccessibleNeed, BestRequest};
 use super::show::{ModelBlock, ModelShowtime, ModelTicketState};
+use super::supply::Claimant;
 use super::validation::{bounds, check_len, check_text_len};
 use super::{Model, count_places};
 use crate::*;
@@ -349,6 +350,7 @@ impl Model {
             }
             SeatChoice::Named(_) | SeatChoice::Area { .. } => {}
         }
+        self.check_supply(id, Claimant::Buyer(ticket.and(Some(queue)), ticket), &places, &Places::default())?;
         self.require_not_withheld(id, &places)?;
         let hold = self.create_hold(id, args.user, ticket, places);
         self.holds.get_mut(&hold).unwrap().channel = args.channel.clone();
@@ -358,8 +360,7 @@ impl Model {
 
     pub(super) fn codes_bypass_queue(&self, id: ShowtimeId) -> bool {
         let show = &self.shows[&id];
-        let is_full = || self.category_counts(id).iter().all(|counts| counts.available == 0);
-        show.had_public_sale && show.state == QueueState::Open && is_full()
+        show.had_public_sale && show.state == QueueState::Open && self.supply(id).open == 0
     }
 
     /// Checks that the buyer may hold seats now, and returns the queue ticket to use.
@@ -532,6 +533,7 @@ impl Model {
                 return Err(Refusal::AreaFull { available });
             }
         }
+        self.check_supply(id, self.claimant_of(args.hold, hold.ticket), &more, &back)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }

@@ -6,7 +6,7 @@
 //! [`waitlist_offers`],
 //! [`passes`], [`visits`], [`jobs`], [`pricing`], [`options`], [`corrections`],
 //! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`], [`tours`],
-//! [`ballots`], [`pass_terms`], [`settings`] and
+//! [`ballots`], [`supply`], [`pass_terms`], [`settings`] and
 //! [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -42,6 +42,7 @@ mod sale;
 mod settings;
 mod shop_data;
 mod show;
+mod supply;
 mod tours;
 mod transactions;
 mod validation;
@@ -184,6 +185,7 @@ pub struct Model {
 enum ModelTimer {
     Phase(ShowtimeId),
     EntryEnd(ShowtimeId),
+    AccessibleRelease(ShowtimeId),
     Prequeue(ShowtimeId),
     Lots(ShowtimeId),
     Opening(ShowtimeId),
@@ -197,6 +199,7 @@ enum ModelTimer {
     Offers(ShowtimeId),
     Resumption(ShowtimeId),
     Repayment(ShowtimeId),
+    BasketRelease(ShowtimeId),
     Post(ShowtimeId),
     TransferReminder(OrderId),
     Purge(ShowtimeId),
@@ -316,7 +319,9 @@ impl Model {
         }
         self.offers_left = self.bounds.offers_per_step;
         self.events_before_command = self.records.len() as u64;
+        let first_event = self.records.len();
         let result = self.execute(&envelope.command);
+        self.reserve_accessible_seats(first_event);
         self.offer();
         self.recount_availability();
         self.run_due();
@@ -365,6 +370,8 @@ impl Model {
             }
             dues.extend(self.code_release_at(id).map(|at| (at, ModelTimer::CodeRelease(id))));
             dues.extend(show.step_at().map(|at| (at, ModelTimer::Admission(id))));
+            dues.extend(show.accessible_until.map(|at| (at, ModelTimer::AccessibleRelease(id))));
+            dues.extend(show.baskets_due.map(|at| (at, ModelTimer::BasketRelease(id))));
             dues.extend(show.offers_due.map(|at| (at, ModelTimer::Offers(id))));
             let repaying = show.cancellation.as_ref().filter(|called_off| !called_off.remaining_orders.is_empty());
             dues.extend(repaying.map(|called_off| (called_off.step_at, ModelTimer::Repayment(id))));
@@ -423,6 +430,8 @@ impl Model {
                 ModelTimer::Admission(id) if self.shows[&id].state == QueueState::Closed => self.end_waiting(id),
                 ModelTimer::Admission(id) => self.admit(id),
                 ModelTimer::Offers(id) => self.show_mut(id).offers_due = None,
+                ModelTimer::AccessibleRelease(id) => self.show_mut(id).accessible_until = None,
+                ModelTimer::BasketRelease(id) => self.release_baskets(id),
                 ModelTimer::Repayment(id) => self.refund_batch(id),
                 ModelTimer::Purge(id) => self.purge_batch(id),
                 ModelTimer::Invoice(id) => _ = self.receipts.invoices.remove(&id),

@@ -419,13 +419,16 @@ impl Model {
         let is_refunded = order.places.seats.is_empty() && order.places.areas.is_empty();
         let is_off = self.require_not_cancelled(showtime).is_err();
         let is_free = !is_refunded && !is_off && self.is_all_free(&order);
+        let claimant = self.claimant_of(order.hold, order.ticket);
+        let is_in_supply = order.user.is_counter_customer()
+            || self.check_supply(showtime, claimant, &order.places, &Places::default()).is_ok();
         let has_room = self.is_within_buyer_limit(&order);
         let is_allowed = has_room && self.check_email_limit(showtime, &order.email, &order.places).is_ok();
         let is_allowed = is_allowed || order.user.is_counter_customer();
         let has_access_code = !self.has_used_up_shared_code(&order);
         let has_code = !self.has_used_up_code(&order);
         let fits_quotas = self.fits_quotas(&order);
-        let is_allowed = is_allowed && has_access_code;
+        let is_allowed = is_allowed && has_access_code && is_in_supply;
         let has_ended = self.require_not_withheld(showtime, &order.places).is_err();
         let is_too_late = self.level >= 7 && has_ended && !self.has_used_pass(&order);
         let expires = is_too_late && is_right && order.state == OrderState::PendingPayment;
@@ -488,6 +491,7 @@ impl Model {
                 _ if !fits_quotas => "the ticket type has sold out",
                 _ if !has_code => "the promo code has been used up",
                 _ if !has_access_code => "the access code has been used up",
+                _ if !is_in_supply => "the seats were gone",
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };
@@ -555,7 +559,9 @@ impl Model {
     pub(super) fn end_admission(&mut self, hold: HoldId, showtime: ShowtimeId, ticket: Option<TicketNumber>) {
         let Some(number) = ticket else { return };
         let id = self.queue_of_hold(hold, showtime);
-        let goes_on = !self.holds_of_ticket(id, number).is_empty() || self.may_buy_another_date(id, number);
+        let has_lost_date = id != showtime && !self.counts_in_tour(showtime);
+        let goes_on =
+            has_lost_date || !self.holds_of_ticket(id, number).is_empty() || self.may_buy_another_date(id, number);
         let ticket = &mut self.show_mut(id).tickets[number.0 as usize - 1];
         if matches!(ticket.at, ModelTicketState::Shopping(_)) && ticket.has_bought && !goes_on {
             ticket.set_state(ModelTicketState::Done);

@@ -146,8 +146,9 @@ impl Model {
         if known.as_ref().is_some_and(|known| args.version <= known.version) {
             return Ok(());
         }
+        self.show_mut(id).notifications.start = Some(args.clone());
+        self.update_accessible_release(id);
         let post = &mut self.show_mut(id).notifications;
-        post.start = Some(args.clone());
         if known.as_ref().is_some_and(|known| known.starts_at == args.starts_at) {
             return Ok(());
         }

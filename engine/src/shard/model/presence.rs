@@ -1,8 +1,8 @@
 //! Model of buyer presence, seat availability for the queue, and outages.
 
+use super::Model;
 use super::show::{ModelShowtime, ModelTicketState};
 use super::validation::bounds;
-use super::{Model, count_places};
 use crate::*;
 
 impl Model {
@@ -20,32 +20,13 @@ impl Model {
         let now = self.now;
         // A round's id is lower than those of its dates, whose seats it sums.
         for id in self.shows.keys().rev().copied().collect::<Vec<_>>() {
-            let held: Vec<&super::ModelHold> = self.holds.values().filter(|hold| hold.showtime == id).collect();
-            let sold = self.orders.iter().filter(|order| order.showtime == id && order.state == OrderState::Completed);
-            let taken: u32 = held
-                .iter()
-                .map(|hold| count_places(&hold.places))
-                .chain(sold.map(|order| count_places(&order.places)))
-                .sum();
             let of_queue = self.holds.iter().filter(|(hold, it)| self.queue_of_hold(**hold, it.showtime) == id);
             let with_tickets: Vec<u64> = of_queue.filter_map(|(_, hold)| hold.ticket).map(|ticket| ticket.0).collect();
-            let dates = self.tour_of(id).filter(|_| id.is_round()).map(|tour| self.dates_on_sale(tour));
-            let of_dates = dates.map(|dates| dates.iter().map(|date| self.shows[date].free).sum());
-
-            let show = &self.shows[&id];
-            let areas: u32 =
-                (0..show.seat_map.areas.len()).map(|area| self.area_size(id, AreaId(area as u16)).on_sale()).sum();
-            let is_free = |seat: &&SeatId| !held.iter().any(|hold| hold.places.seats.contains(seat));
-            let blocked = |is_wanted: fn(&Option<String>) -> bool| {
-                let blocks = show.blocks.iter().filter(|block| is_wanted(&block.channel));
-                blocks.flat_map(|block| &block.seats).filter(is_free).count() as u32
-            };
-            let available = show.layout.seat_attributes.len() as u32 + areas - taken - blocked(|_| true);
-            let behind_codes = blocked(|channel| channel.is_some());
+            let is_on_public_sale = self.has_free_places(id) && self.shows[&id].state == QueueState::Open;
+            self.show_mut(id).had_public_sale |= is_on_public_sale;
+            let free = self.callable(id);
             let show = self.show_mut(id);
-            show.had_public_sale |= available > 0 && show.state == QueueState::Open;
-            show.free = u64::from(if available > 0 || show.had_public_sale { available } else { behind_codes });
-            show.free = of_dates.unwrap_or(show.free);
+            show.free = free;
             for (ticket, number) in show.tickets.iter_mut().zip(1..) {
                 ticket.is_holding =
                     matches!(ticket.at, ModelTicketState::Shopping(_)) && with_tickets.contains(&number);

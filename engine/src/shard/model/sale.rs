@@ -54,6 +54,7 @@ impl Model {
                 }
                 self.show(args.showtime)?;
                 self.show_mut(args.showtime).accessible_hours = args.hours;
+                self.update_accessible_release(args.showtime);
                 Ok(Outcome::Done)
             }
             ShardCommand::AwaitOpening(args) => self.await_opening(args.showtime),

@@ -135,6 +135,9 @@ pub(crate) struct ModelShowtime {
     pub(super) blocks: Vec<ModelBlock>,
     /// Wheelchair spaces are reserved until this many hours before the show.
     pub(crate) accessible_hours: Option<u32>,
+    pub(super) accessible_until: Option<Timestamp>,
+    pub(super) baskets_due: Option<Timestamp>,
+    pub(super) cap: Option<RoundCap>,
     /// The number of buyers who joined a FIFO queue in its first minute. Unlike later buyers, they get random
     /// positions.
     pub(super) early_joiners: u64,
@@ -202,6 +205,9 @@ impl ModelShowtime {
             counted_calls: None,
             blocks: Vec::new(),
             accessible_hours: None,
+            accessible_until: None,
+            baskets_due: None,
+            cap: None,
             early_joiners: 0,
             closed_at: None,
             announced: Vec::new(),

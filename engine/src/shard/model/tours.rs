@@ -66,6 +66,13 @@ impl Model {
                 }
                 self.tours.get_mut(&tour).unwrap().limit = *limit;
             }
+            &TourChange::SetCap(round, cap) => {
+                cap.as_ref().map_or(Ok(()), RoundCap::validate)?;
+                if !self.rounds(tour).contains(&round.showtime()) || round.showtime().is_rehearsal() {
+                    return Err(Refusal::NoSuchShowtime);
+                }
+                self.store_cap(round.showtime(), cap);
+            }
             &TourChange::SetBallotTurn(id, turn) => {
                 crate::protocol::ballots::check_ballot_turn(turn)?;
                 self.ballot_mut(tour, id)?.turn = turn;
@@ -250,9 +257,13 @@ impl Model {
         self.next_round(tour).is_none() && self.calling_round(tour).is_some_and(|it| !self.ballots.contains_key(&it))
     }
 
-    /// The dates and the sales that they have replaced.
+    /// The dates and the sales that they have replaced, as far as they count against the limit.
     pub(super) fn sales_of_tour(&self, tour: TourId) -> BTreeSet<ShowtimeId> {
-        self.dates(tour).into_iter().flat_map(|date| self.with_former_sales(date)).collect()
+        self.dates(tour)
+            .into_iter()
+            .flat_map(|date| self.with_former_sales(date))
+            .filter(|&id| self.counts_in_tour(id))
+            .collect()
     }
 
     pub(crate) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {

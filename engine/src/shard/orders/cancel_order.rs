@@ -29,7 +29,7 @@ impl Shard {
         events.push(order.showtime, Event::HoldReleased { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(order.showtime, &hold.places.seats, events);
         self.block_occupied_seats(args.order, &hold.places.seats, events);
-        self.end_admission_if_bought(self.ticket_of_hold(hold_id, &hold), events);
+        self.end_admission_after(hold_id, &hold, events);
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 }

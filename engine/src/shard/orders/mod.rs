@@ -4,8 +4,8 @@
 //!
 //! - *Success* is the exact amount, under a payment id that has not succeeded before. A success after a failure of the
 //!   same id counts, but a failure after a success does not.
-//! - *Seats free* means that the seats are available to the public or the order's channel, they fit the buyer's limit,
-//!   and the sale has not closed. An order never regains refunded seats.
+//! - *Seats free* means that the seats are available to the public or the order's channel, they fit the buyer's limit
+//!   and the round's supply, and the sale has not closed. An order never regains refunded seats.
 //! - A refund *bounces* if the buyer's bank returns it after it succeeded. The amount is due again, and is
 //!   left to staff.
 //! - Money in another currency is never converted, and is owed in full.
@@ -30,10 +30,11 @@ mod renew_link;
 
 use super::Shard;
 use super::attributes::SharedCodeUse;
-use super::holds::count;
+use super::holds::{Hold, count};
 use crate::group_state::Events;
 use crate::{
-    Event, ForeignMoney, Money, OrderId, OrderState, OrderView, Outcome, Places, QueueState, Refusal, TicketId, UserId,
+    Event, ForeignMoney, HoldId, Money, OrderId, OrderState, OrderView, Outcome, Places, QueueState, Refusal,
+    SeatState, TicketId, UserId,
 };
 
 /// The maximum amount that an order can capture in one currency. The limit prevents sums from overflowing.
@@ -164,7 +165,7 @@ impl Shard {
         events.push(showtime, Event::HoldExpired { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(showtime, &hold.places.seats, events);
         self.block_occupied_seats(id, &hold.places.seats, events);
-        self.end_admission_if_bought(self.ticket_of_hold(hold_id, &hold), events);
+        self.end_admission_after(hold_id, &hold, events);
     }
 
     /// Moves a pending order to `state`. Its part payments become due for refund.
@@ -194,8 +195,16 @@ impl Shard {
         let hold_id = self.order_mut(id).hold;
         let hold = self.close_hold(hold_id);
         self.showtime_mut(hold.showtime).sell(&hold.places);
+        self.count_order_places(id, SeatState::Held, SeatState::Sold, count(&hold.places));
         self.mark_completed(id, events);
-        self.end_admission_if_bought(self.ticket_of_hold(hold_id, &hold), events);
+        self.end_admission_after(hold_id, &hold, events);
+    }
+
+    /// Call this when a hold has ended. A buyer whose date was cancelled keeps their turn, to choose another.
+    pub(super) fn end_admission_after(&mut self, id: HoldId, hold: &Hold, events: &mut Events) {
+        if self.tour_of(hold.showtime).is_none() || self.counts_in_tour(&self.showtimes[&hold.showtime]) {
+            self.end_admission_if_bought(self.ticket_of_hold(id, hold), events);
+        }
     }
 
     /// Ends the buyer's session if this was its last hold and the buyer made a purchase. Holds created without the
@@ -250,6 +259,8 @@ impl Shard {
         if order.user.is_counter_customer() {
             return Ok(());
         }
+        let claimant = self.claimant_of(order.hold, order.ticket);
+        self.check_supply(showtime, claimant, &order.places, &Places::default()).map_err(|_| "the seats were gone")?;
         self.check_buyer_limit(showtime, order.user, count(&order.places), 0)
             .map_err(|_| "the buyer has as many seats as the sale allows")?;
         if let Some(holder) = self.next_holder_of_code(order) {
@@ -271,6 +282,7 @@ impl Shard {
         showtime.sell(&places);
         showtime.change_taken(user, |taken| taken + count(&places));
         self.update_address_count(id, |taken| taken + count(&places));
+        self.count_order_places(id, SeatState::Available, SeatState::Sold, count(&places));
         self.count_promo_use(id, true);
         self.set_shared_code_use(id, SharedCodeUse::Counted);
         self.mark_completed(id, events);

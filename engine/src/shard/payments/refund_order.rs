@@ -182,6 +182,7 @@ impl Shard {
         showtime.take_back(&back);
         showtime.change_taken(user, |taken| taken - count(&back));
         self.update_address_count(id, |taken| taken - count(&back));
+        self.count_order_places(id, crate::SeatState::Sold, crate::SeatState::Available, count(&back));
         self.freed.insert(showtime_id);
         if self.state.rules().keeps_refunded {
             let number = id.counter();

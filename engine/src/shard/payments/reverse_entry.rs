@@ -17,7 +17,7 @@ use crate::shard::orders::{due_in, has_refund_due, net_captured};
 use crate::shard::tax::CreditedLine;
 use crate::{
     BY_CASH, BY_TERMINAL, BY_TRANSFER, Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places,
-    Refusal, ReverseEntry, SaleCause, Timestamp, Transaction, TransactionKind, TransactionState,
+    Refusal, ReverseEntry, SaleCause, SeatState, Timestamp, Transaction, TransactionKind, TransactionState,
 };
 
 /// The reason given for released seats.
@@ -159,6 +159,8 @@ impl Shard {
     /// Turns a completed order's places back into its hold, which lasts until `pay_by`.
     fn reopen_order(&mut self, id: OrderId, pay_by: Timestamp, events: &mut Events) {
         let now = self.state.now;
+        let place_count = self.order(id).map_or(0, |order| crate::shard::holds::count(&order.places));
+        self.count_order_places(id, SeatState::Sold, SeatState::Available, place_count);
         let order = self.order_mut(id);
         let pay_by = pay_by.max(now);
         // The buyer's admission ended with the purchase.
@@ -188,6 +190,7 @@ impl Shard {
         showtime.live_holds += 1;
         self.past_holders.remove(hold_id.counter());
         self.holds.insert(hold_id.counter(), hold);
+        self.count_hold_places(hold_id, SeatState::Available, SeatState::Held, place_count);
         self.deadlines.insert(pay_by, Due::Order(id));
         self.transactions.change(id, |history| history.awaits_transfer = true);
         self.schedule_transfer_reminder(id, pay_by);

@@ -28,6 +28,7 @@ impl Queue {
     pub(super) fn end_session(&mut self, number: TicketNumber, flag: Flag) {
         assert!(matches!(self.standing(number), TicketStanding::Shopping { .. }), "ended a session that was none");
         self.untrack_presence(number);
+        self.winner_places.remove(number);
         self.head.active -= 1;
         self.head_dirty = true;
         self.ticket_mut(number).set(flag, 0);

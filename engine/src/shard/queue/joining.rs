@@ -87,6 +87,7 @@ impl Queue {
             }
             TicketStanding::Shopping { until } => {
                 session = Some(until);
+                self.winner_places.remove(number);
                 self.untrack_presence(number);
                 flag = Flag::LeftShopping;
                 self.head.active -= 1;

@@ -7,7 +7,7 @@
 //! One file per topic: [`ticket`] (stored format), [`joining`] (joining and leaving), [`drawing`] (opening and draw
 //! proofs), [`admission`] (rate limit and steps), [`gaps`] (abandoned positions), [`claims`] (sessions and missed
 //! claims), [`returned`] (buyers who return after a missed call), [`presence`] (idle detection), [`progress`] (funnel
-//! stages), [`profile`] (the public count), [`rows`] and [`audit`].
+//! stages), [`profile`] (the public count), [`winners`] (a ballot's promise), [`rows`] and [`audit`].
 
 pub(super) mod admission;
 mod audit;
@@ -21,6 +21,7 @@ mod progress;
 mod returned;
 mod rows;
 mod ticket;
+mod winners;
 
 use crate::bounds::Bounds;
 use crate::draw::Shuffle;
@@ -39,6 +40,7 @@ use ticket::{Flag, Ticket};
 pub(crate) use admission::Step;
 pub(crate) use progress::Progress;
 pub(crate) use rows::{TABLES, TICKETS, TicketPages};
+pub(crate) use winners::WinnerPlaces;
 
 /// Tickets per page.
 const PAGE_LEN: usize = 1_024;
@@ -128,6 +130,7 @@ pub(crate) struct Queue {
     calls_dirty: bool,
     presence: Presence,
     returned: Returned,
+    pub(crate) winner_places: WinnerPlaces,
     /// Whether any seats have been on public sale, not only through a channel, since the queue opened.
     has_public_sale: bool,
     attendance_dirty: bool,
@@ -218,6 +221,7 @@ impl Queue {
             calls_dirty: false,
             presence: Presence::default(),
             returned: Returned::default(),
+            winner_places: WinnerPlaces::default(),
             has_public_sale: false,
             attendance_dirty: false,
             rules: Rules::at(1),

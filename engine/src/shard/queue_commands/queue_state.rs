@@ -315,7 +315,7 @@ impl Shard {
     }
 
     pub(crate) fn step_due_of(&self, showtime: &Showtime) -> Option<Timestamp> {
-        Self::compute_step_due(showtime, self.free_seats_for(showtime), self.waitlist_kept_until(showtime.id))
+        Self::compute_step_due(showtime, self.call_limit(showtime), self.waitlist_kept_until(showtime.id))
     }
 
     /// Reschedules the next admission step and the lottery. Call this after any change that may affect them.
@@ -352,7 +352,7 @@ impl Shard {
     /// has already removed the deadline.
     pub(crate) fn admit(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
-        let free = self.free_seats_for(&self.showtimes[&id]);
+        let free = self.call_limit(&self.showtimes[&id]);
         let ballot_turn = self.ballot(id).map(|ballot| ballot.turn);
         let showtime = self.showtime_mut(id);
         showtime.step_due = None;

@@ -1,4 +1,4 @@
-//! `CancelShowtime`: cancels a showtime, then refunds its orders in batches.
+//! `CancelShowtime`: cancels a showtime, then refunds its orders and releases its baskets in batches.
 //!
 //! Progress is part of the replicated state, and each step is scheduled as a deadline. The work therefore survives
 //! crashes, and each step is short regardless of the number of orders.
@@ -11,8 +11,8 @@ use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::showtime::{CancellationProgress, Showtime};
 use crate::{
-    CancelOrder, CancelShowtime, Cancellation, CloseQueue, Event, Millis, OrderPart, OrderState, Outcome, RefundPart,
-    Refusal, ShowtimeId, Timestamp,
+    CancelOrder, CancelShowtime, Cancellation, CloseQueue, Event, HoldId, Millis, OrderPart, OrderState, Outcome,
+    RefundPart, Refusal, ShowtimeId, Timestamp,
 };
 
 /// The time between two steps.
@@ -24,9 +24,13 @@ impl Showtime {
         self.cancellation.as_ref().filter(|progress| progress.left > 0).map(|progress| progress.step_at)
     }
 
+    pub(crate) fn is_cancelled(&self) -> bool {
+        self.cancellation.as_ref().is_some()
+    }
+
     /// Refuses if the showtime is cancelled.
     pub(crate) fn require_not_cancelled(&self) -> Result<(), Refusal> {
-        if self.cancellation.as_ref().is_some() { Err(Refusal::ShowtimeCanceled) } else { Ok(()) }
+        if self.is_cancelled() { Err(Refusal::ShowtimeCanceled) } else { Ok(()) }
     }
 }
 
@@ -47,6 +51,10 @@ impl Shard {
         let was_closed = self.showtimes[&id].queue.head.state == crate::QueueState::Closed;
         let left = self.showtimes[&id].orders.len() as u64;
         self.schedule_refund_batch(id, CancellationProgress { cancellation, left, step_at: now });
+        self.tours.round_places.forget_date(id);
+        if self.state.rules().releases_cancelled_baskets && self.baskets_of(id).next().is_some() {
+            self.schedule_basket_release(id, Some(now));
+        }
         self.close_queue(&CloseQueue { showtime: id }, events)?;
         self.begin_waitlist_notice(id);
         events.push(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
@@ -82,6 +90,33 @@ impl Shard {
             events.push(id, Event::BuyerInformed { order, news: crate::News::CalledOff });
         }
         self.schedule_refund_batch(id, CancellationProgress { left, step_at: self.state.now + STEP_PAUSE, ..progress });
+    }
+
+    /// The holds without an order. Offers are left to the waitlist, which tells their buyers.
+    fn baskets_of(&self, id: ShowtimeId) -> impl Iterator<Item = HoldId> {
+        let own = self.holds.iter().filter(move |(_, hold)| hold.showtime == id);
+        // The limit ends the scan at the showtime's last hold.
+        let own = own.take(self.showtimes[&id].live_holds as usize);
+        own.filter(|(_, hold)| hold.order.is_none() && hold.offer.is_none()).map(|(counter, _)| self.hold_id(counter))
+    }
+
+    /// Releases the next batch of a cancelled showtime's baskets. The caller has already removed the deadline.
+    pub(crate) fn release_next_baskets(&mut self, id: ShowtimeId, events: &mut Events) {
+        let batch: Vec<_> = self.baskets_of(id).take(self.state.bounds.refunded_per_step as usize).collect();
+        for hold in batch {
+            self.release_unordered_hold(hold, events);
+        }
+        let has_more = self.baskets_of(id).next().is_some();
+        self.schedule_basket_release(id, has_more.then_some(self.state.now + STEP_PAUSE));
+    }
+
+    fn schedule_basket_release(&mut self, id: ShowtimeId, at: Option<Timestamp>) {
+        self.attributes.get_or_default(id).baskets_due = at;
+        self.deadlines.replace(None, at, Due::BasketRelease(id));
+    }
+
+    pub(crate) fn basket_release_deadlines(&self) -> impl Iterator<Item = (Timestamp, Due)> {
+        self.attributes.iter().filter_map(|(&id, it)| Some((it.baskets_due?, Due::BasketRelease(id))))
     }
 
     fn schedule_refund_batch(&mut self, id: ShowtimeId, progress: CancellationProgress) {

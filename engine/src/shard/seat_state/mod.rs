@@ -17,7 +17,7 @@ use crate::storage::schema::{KeyPrefix, Stored};
 use crate::{SeatId, SeatMap, SeatState};
 use best_runs::{BestRuns, RunKind};
 use free_room::FreeSeatCache;
-use layout::Layout;
+use layout::{Layout, RESERVED};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -95,6 +95,8 @@ pub(crate) struct Seats {
     free: Vec<u64>,
     /// Seats and places by category and state.
     pub(crate) counts: Vec<Counts>,
+    /// The wheelchair spaces and companion seats among them.
+    pub(crate) accessible: Vec<Counts>,
     dirty: PageSet,
     /// The best runs of each quantity that was requested.
     best_runs: Vec<BestRuns>,
@@ -115,9 +117,18 @@ impl Seats {
         let seats = vec![Seat::default(); layout.len()];
         let dirty = PageSet::full(seats.len().div_ceil(PAGE_LEN));
         let rooms = std::iter::repeat_with(|| None).take(1 + counts.len()).collect();
-        let mut seats =
-            Self { seats, layout, free: Vec::new(), counts, dirty, best_runs: Vec::new(), free_seat_caches: rooms };
+        let mut seats = Self {
+            seats,
+            layout,
+            free: Vec::new(),
+            counts,
+            accessible: Vec::new(),
+            dirty,
+            best_runs: Vec::new(),
+            free_seat_caches: rooms,
+        };
         seats.rebuild_free_bitmap();
+        seats.accessible = seats.count_accessible();
         seats
     }
 
@@ -127,6 +138,23 @@ impl Seats {
         self.best_runs.clear();
         self.free_seat_caches.iter_mut().for_each(|room| *room = None);
         self.rebuild_free_bitmap();
+        self.accessible = self.count_accessible();
+    }
+
+    fn count_accessible(&self) -> Vec<Counts> {
+        let mut counts = vec![Counts::default(); self.counts.len()];
+        for seat in (0..self.len() as u32).map(SeatId).filter(|&seat| self.flags(seat) & RESERVED != 0) {
+            counts[self.category(seat)].add(self.state(seat), 1);
+        }
+        counts
+    }
+
+    pub(crate) fn check_accessible(&self) -> Result<(), String> {
+        if self.accessible == self.count_accessible() {
+            Ok(())
+        } else {
+            Err("the accessible seats are counted wrong".into())
+        }
     }
 
     fn rebuild_free_bitmap(&mut self) {
@@ -205,6 +233,9 @@ impl Seats {
         let position = self.layout.position(SeatId(index as u32));
         let category = usize::from(self.layout.categories[position as usize]);
         self.counts[category].move_count(before.state(), after.state(), 1);
+        if self.layout.flags[position as usize] & RESERVED != 0 {
+            self.accessible[category].move_count(before.state(), after.state(), 1);
+        }
         let stretch = self.layout.stretch(position);
         let (word, bit) = stretch.bit(position);
         self.best_runs.iter_mut().for_each(|runs| runs.invalidate(stretch.rank as usize));

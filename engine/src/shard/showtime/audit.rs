@@ -25,6 +25,7 @@ impl Showtime {
             return Err("the blocks do not match the blocked seats".into());
         }
         self.seats.check_free()?;
+        self.seats.check_accessible()?;
         self.check_best()?;
         let is_inside = |number| {
             let number = crate::TicketNumber(number);

@@ -112,23 +112,6 @@ impl Showtime {
         self.seats.counts.iter().any(|counts| counts.of(SeatState::Available) > 0)
     }
 
-    /// The number of free seats and standing places for queued buyers. Most buyers have no channel code, so
-    /// channel-only seats count only if nothing else was ever on sale.
-    fn free_for_queue(&self) -> u64 {
-        let count = |state| self.seats.counts.iter().map(|counts| u64::from(counts.of(state))).sum::<u64>();
-        let available = count(SeatState::Available);
-        if available > 0 || self.queue.has_public_sale() {
-            return available;
-        }
-        let of_nobody = self.blocks.values().filter(|block| block.channel.is_none());
-        count(SeatState::Blocked).saturating_sub(of_nobody.map(|block| u64::from(block.seats)).sum())
-    }
-
-    /// The number of free seats that limits admission; unlimited without the `calls_for_free_seats` rule.
-    pub(crate) fn free_seats_for_admission(&self) -> u64 {
-        if self.queue.calls_for_free_seats() { self.free_for_queue() } else { u64::MAX }
-    }
-
     /// Counts and prices by category.
     pub(crate) fn category_counts(&self) -> Vec<CategoryCounts> {
         let categories = self.seat_map.categories.iter().zip(&self.seats.counts).zip(self.prices()).zip(0..);

@@ -11,8 +11,10 @@ mod inventory;
 mod prices;
 pub(super) mod rows;
 mod settings;
+mod stock;
 
 pub(super) use buyer::Buyer;
+pub(super) use stock::Stock;
 
 use super::layouts::{MapDigest, SharedLayout};
 use super::queue::Queue;
@@ -60,6 +62,8 @@ pub(crate) struct Showtime {
     pub(crate) lottery_due: Option<Timestamp>,
     offers_due: OptionalField<Timestamp>,
     accessible_hours: OptionalField<u32>,
+    /// When the reserved wheelchair spaces and companion seats go on general sale, until they have.
+    pub(super) accessible_until: OptionalField<Timestamp>,
     draw_times: OptionalField<DrawTimes>,
     counts_addresses: OptionalField<bool>,
     /// The level of the group when the showtime was created. It is recorded from level 6.
@@ -176,6 +180,7 @@ impl Showtime {
             lottery_due: None,
             offers_due: OptionalField::default(),
             accessible_hours: OptionalField::default(),
+            accessible_until: OptionalField::default(),
             draw_times: OptionalField::default(),
             counts_addresses: OptionalField::default(),
             created_at_level: OptionalField::default(),

@@ -3,7 +3,7 @@
 
 use super::Showtime;
 use crate::protocol::validation::check_prices;
-use crate::{CategoryId, EarlierPrices, HoldId, LineId, Money, Places, SeatId, SeatState, ShowtimeTerms};
+use crate::{CategoryId, EarlierPrices, HoldId, LineId, Money, Places, SeatId, Shortage, ShowtimeTerms, Supply};
 
 impl Showtime {
     pub(crate) fn earlier_prices(&self) -> &[EarlierPrices] {
@@ -42,20 +42,14 @@ impl Showtime {
         total
     }
 
-    /// Whether no place is free or held.
-    pub(in crate::shard) fn is_sold_out(&self) -> bool {
-        self.seats.counts.iter().all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0)
-    }
-
-    pub(in crate::shard) fn terms(&self) -> ShowtimeTerms {
+    pub(in crate::shard) fn terms(&self, supply: &Supply) -> ShowtimeTerms {
         ShowtimeTerms {
             prices: self.prices().to_vec(),
             earlier: self.earlier_prices().to_vec(),
             cancellation: self.cancellation.as_ref().map(|called_off| called_off.cancellation.clone()),
             // Held seats that are released go to the waitlist.
-            is_sold_out: self.is_sold_out()
-                || self.sale().waitlist && self.seats.counts.iter().all(|counts| counts.of(SeatState::Available) == 0),
-            lets_codes_pass: self.channel_codes_bypass_queue(),
+            is_sold_out: supply.is_sold_out() || self.sale().waitlist && supply.shortage == Some(Shortage::InBaskets),
+            lets_codes_pass: self.channel_codes_bypass_queue(supply),
             transfer: self.transfer.get(),
             updated_at: self.updated_at,
         }

@@ -46,6 +46,11 @@ impl Shard {
         Ok(self.tours.ballots.get_mut(id).expect("the ballot was just found"))
     }
 
+    /// A tour's ballots, including those that have closed.
+    pub(in crate::shard) fn ballots_of(&self, tour: TourId) -> impl Iterator<Item = crate::QueueId> {
+        self.tours.ballots.range(tour.round_ids()).map(|(id, _)| id.own_queue())
+    }
+
     pub(super) fn has_live_ballot(&self, tour: TourId) -> bool {
         self.showtimes.unclosed(tour.round_ids()).any(|round| self.ballot(round.id).is_some())
     }
@@ -58,7 +63,13 @@ impl Shard {
     }
 
     /// How many more winners a ballot may call. Each live turn counts as many of the `free` seats as the limit allows.
-    pub(super) fn invitations_possible(&self, round: &Showtime, ballot: &Ballot, limit: u32, free: u64) -> u64 {
+    pub(in crate::shard) fn invitations_possible(
+        &self,
+        round: &Showtime,
+        ballot: &Ballot,
+        limit: u32,
+        free: u64,
+    ) -> u64 {
         let live = round.queue.head.active;
         let mut possible = (free / u64::from(limit)).saturating_sub(live);
         if live == 0 && free > 0 {

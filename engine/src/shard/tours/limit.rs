@@ -11,9 +11,20 @@ impl Shard {
         Some((tour, self.tours.all.get(&tour)?.limit))
     }
 
+    /// The most places that one buyer may have on all dates together.
+    pub(in crate::shard) fn ticket_limit(&self, tour: TourId) -> Option<u32> {
+        self.tours.all[&tour].limit.seats_max
+    }
+
+    /// A cancelled date stops counting at once, although its refunds take a while.
+    pub(in crate::shard) fn counts_in_tour(&self, date: &Showtime) -> bool {
+        !date.is_cancelled() || !self.state.rules().releases_cancelled_baskets
+    }
+
     /// The number of places that a buyer holds or has bought on all dates, across all of their ids.
     pub(super) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {
         let dates = self.showtimes.range(tour.date_ids()).chain(self.former_sales_outside(tour));
+        let dates = dates.filter(|date| self.counts_in_tour(date));
         dates.map(|date| self.taken_towards_limit(tour.first_round(), date, user)).fold(0, u32::saturating_add)
     }
 
@@ -64,8 +75,10 @@ impl Shard {
             return Ok(());
         };
         let address = date.address_key(email, self.state.rules());
-        let counts = self.showtimes.range(tour.date_ids()).filter_map(|date| date.addresses.get(&address));
-        let earlier = self.taken_by_address(self.former_sales_outside(tour), email);
+        let dates = self.showtimes.range(tour.date_ids()).filter(|date| self.counts_in_tour(date));
+        let counts = dates.filter_map(|date| date.addresses.get(&address));
+        let former_sales = self.former_sales_outside(tour).filter(|sale| self.counts_in_tour(sale));
+        let earlier = self.taken_by_address(former_sales, email);
         let taken = counts.copied().fold(earlier, u32::saturating_add);
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
     }

@@ -29,8 +29,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Default)]
 pub(super) struct Tours {
     pub(super) all: StoredMap<TourId, Tour>,
-    /// The round of the queue ticket of each live or ordered hold on a tour's date, by hold counter.
+    /// The round of the queue ticket or the offer of each live or ordered hold on a tour's date, by hold counter.
     pub(super) hold_rounds: Table<QueueId>,
+    /// Derived.
+    pub(super) round_places: super::supply::RoundPlaces,
     pub(super) ballots: StoredMap<ShowtimeId, ballots::Ballot>,
 }
 
@@ -76,7 +78,7 @@ impl Shard {
     }
 
     /// The dates whose seats the rounds sell now.
-    fn dates_on_sale(&self, tour: TourId) -> impl Iterator<Item = &Showtime> {
+    pub(super) fn dates_on_sale(&self, tour: TourId) -> impl Iterator<Item = &Showtime> {
         self.showtimes.unclosed(tour.date_ids()).filter(|date| date.queue.head.state == QueueState::Open)
     }
 
@@ -100,6 +102,14 @@ impl Shard {
                 self.check_new_limit(tour, limit)?;
                 self.tour_mut(tour).limit = limit;
                 self.schedule_step(self.current_round(tour));
+            }
+            &TourChange::SetCap(round, cap) => {
+                cap.as_ref().map_or(Ok(()), crate::RoundCap::validate)?;
+                if self.tour_of_round(round.showtime()) != Some(tour) {
+                    return Err(Refusal::NoSuchShowtime);
+                }
+                self.permanent_showtime(round.showtime())?;
+                self.store_cap(round, cap);
             }
             &TourChange::SetBallotTurn(round, turn) => {
                 check_ballot_turn(turn)?;

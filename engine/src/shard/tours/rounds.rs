@@ -69,19 +69,6 @@ impl Shard {
         closed.is_superseded() || !is_ahead && self.calling_round(tour).is_some()
     }
 
-    /// The number of free seats that limits a queue's admission.
-    pub(in crate::shard) fn free_seats_for(&self, queue: &Showtime) -> u64 {
-        let Some(tour) = self.tour_of_round(queue.id) else { return queue.free_seats_for_admission() };
-        let free = self.dates_on_sale(tour).map(Showtime::free_seats_for_admission).sum();
-        match self.ballot(queue.id).zip(self.tours.all[&tour].limit.seats_max) {
-            // A step subtracts the buyers without a hold again.
-            Some((ballot, limit)) => {
-                self.invitations_possible(queue, ballot, limit, free) + queue.queue.present_without_hold()
-            }
-            None => free,
-        }
-    }
-
     /// Whether a date's waitlist may take entries: it must not overtake the buyers of a later round, or of a ballot.
     pub(in crate::shard) fn has_last_round_opened(&self, date: ShowtimeId) -> bool {
         let Some(tour) = self.tour_of(date) else { return true };

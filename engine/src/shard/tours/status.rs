@@ -62,7 +62,8 @@ impl Shard {
         view
     }
 
-    pub(in crate::shard) fn tour_status(&self, tour: TourId, now: Timestamp) -> TourStatus {
+    /// The dates show the supply of `queue`.
+    pub(in crate::shard) fn tour_status(&self, tour: TourId, queue: crate::QueueId, now: Timestamp) -> TourStatus {
         let stored = &self.tours.all[&tour];
         let rounds =
             (0..=u8::MAX).zip(&stored.round_names).map(|(index, name)| self.round_status(tour.round(index), name));
@@ -71,12 +72,17 @@ impl Shard {
             limit: stored.limit,
             current_round: self.current_round(tour),
             rounds: rounds.collect(),
-            dates: self.dates_on_sale(tour).map(|date| self.date_status(date, now)).collect(),
+            dates: self
+                .dates_on_sale(tour)
+                .zip(self.supply_by_date(tour, queue))
+                .map(|(date, supply)| self.date_status(date, supply, now))
+                .collect(),
         }
     }
 
     fn round_status(&self, round: ShowtimeId, name: &str) -> RoundStatus {
         let live = self.showtimes.unclosed(round..=round).next();
+        let taken = self.tours.round_places.taken(round.own_queue(), None);
         RoundStatus {
             round,
             name: name.to_owned(),
@@ -86,17 +92,18 @@ impl Shard {
             prequeue_at: live.and_then(|it| it.sale().prequeue_at),
             opens_at: live.and_then(|it| it.sale().opens_at),
             ballot: self.ballot_status(round),
+            cap: self.cap_of(round.own_queue()),
+            taken: taken.held + taken.sold,
         }
     }
 
-    fn date_status(&self, date: &Showtime, now: Timestamp) -> DateStatus {
+    fn date_status(&self, date: &Showtime, supply: crate::Supply, now: Timestamp) -> DateStatus {
         let counts = date.category_counts();
         let options = self.selling_options(date.id);
         let types = TypeSettings::list(self.pricing.types_of(date.id), &options, &self.tier_choices_of(date.id));
         DateStatus {
             showtime: date.id,
-            available: counts.iter().map(|it| it.available).fold(0, u32::saturating_add),
-            held: counts.iter().map(|it| it.held).fold(0, u32::saturating_add),
+            supply,
             prices: PriceList::new(&counts, &types, &options, now).range(&counts),
             has_waitlist: date.sale().waitlist,
             pass_rules: self.pass_rules(date.id),

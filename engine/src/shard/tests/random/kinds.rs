@@ -26,7 +26,7 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// A shard's refusals. Excludes those of the directory, of identity commands, of the box office, of patches, and of a
+    /// A shard's refusals. Excludes those of the directory, of identity commands, of the box office, of patches, of tours, and of a
     /// queue with a hundred million tickets.
     RefusalKind of Refusal:
     RequestIdReused OutOfBounds NoSuchShowtime NoSuchTicket NoSuchHold HoldGone NoSuchOrder NoSuchSeat NoSuchArea
@@ -36,7 +36,7 @@ kinds! {
     SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse NotLeased NoSuchDelivery Pass WaitlistNotOpen
     DuplicateRefund;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
-    TooFewNodes NoSuchSignIn VenueTaken Denied Pricing Counter EditConflict
+    TooFewNodes NoSuchSignIn VenueTaken Denied Pricing Counter EditConflict CapReached SeatsPromised
 }
 
 kinds! {

@@ -5,11 +5,11 @@ use super::*;
 impl MachineAndModel {
     /// Checks the public count of people ahead against the model's count for each ticket.
     fn compare_profile(&self, showtime: ShowtimeId, tickets: &[TicketView]) -> Result<(), String> {
-        let ShardAnswer::PublicStatus(Some(status)) =
-            self.shard.query(&ShardQuery::PublicStatus(showtime, Timestamp(0)))
+        let ShardAnswer::SaleStatus(Some(status)) = self.shard.query(&ShardQuery::SaleStatus(showtime, Timestamp(0)))
         else {
             return Err("the public status was asked for".into());
         };
+        require_equal("supply", &status.sale.supply, &self.model.supply(showtime))?;
         let queue = &status.sale.queue;
         for ticket in tickets.iter().filter(|it| it.state == TicketState::Waiting) {
             if let (Some(place), Some(turns)) = (ticket.place, ticket.ahead)

@@ -20,8 +20,8 @@ impl MachineAndModel {
     /// Compares what the public status says of each tour.
     pub(super) fn compare_tours(&self) -> Result<(), String> {
         for (&tour, wanted) in &self.model.tours {
-            let query = ShardQuery::PublicStatus(tour.first_round(), Timestamp(0));
-            let ShardAnswer::PublicStatus(Some(status)) = self.shard.query(&query) else {
+            let query = ShardQuery::SaleStatus(tour.first_round(), Timestamp(0));
+            let ShardAnswer::SaleStatus(Some(status)) = self.shard.query(&query) else {
                 return Err("the tour has no status".into());
             };
             let found = status.sale.tour.ok_or("the status has no tour")?;
@@ -29,10 +29,12 @@ impl MachineAndModel {
             require_equal("current round", &found.current_round, &self.model.current_round(tour))?;
             let names: Vec<_> = found.rounds.iter().map(|it| it.name.clone()).collect();
             require_equal("names", &names, &wanted.round_names)?;
-            let available = |id| self.model.showtime_view(id).availability.iter().map(|it| it.available).sum::<u32>();
-            let dates: Vec<_> = self.model.dates_on_sale(tour).into_iter().map(|id| (id, available(id))).collect();
-            require_equal("dates", &found.dates.iter().map(|it| (it.showtime, it.available)).collect(), &dates)?;
+            let supply = |id| (id, self.model.date_supply(tour.first_round(), id));
+            let dates: Vec<_> = self.model.dates_on_sale(tour).into_iter().map(supply).collect();
+            require_equal("dates", &found.dates.iter().map(|it| (it.showtime, it.supply)).collect(), &dates)?;
             for round in &found.rounds {
+                require_equal("cap", &round.cap, &self.model.cap_of(round.round))?;
+                require_equal("taken", &round.taken, &self.model.taken_in_round(round.round, None, true))?;
                 let wanted =
                     self.model.ballots.get(&round.round).map(|it| (it.turn, it.unsent.len() as u64, it.undeliverable));
                 require_equal("ballot", &round.ballot.map(|it| (it.turn, it.unsent, it.undeliverable)), &wanted)?;
