@@ -98,7 +98,9 @@ impl Default for Presence {
 impl Presence {
     /// Records a request by the ticket's owner, and the ticket's state.
     pub(crate) fn record_ticket(&self, ticket: &TicketView) {
-        self.update((ticket.showtime, ticket.user), Some(KnownTicketState::of(ticket)), |entry| entry.idle_rounds = 0);
+        self.update((ticket.queue.showtime(), ticket.user), Some(KnownTicketState::of(ticket)), |entry| {
+            entry.idle_rounds = 0
+        });
     }
 
     /// Records a request by a visitor who is known to be admitted. The user id is kept from outside sites, so the entry
@@ -106,7 +108,7 @@ impl Presence {
     pub(crate) fn record_admitted(&self, ticket: TicketId) {
         let user = visitor_key(ticket.number);
         let state = Some(KnownTicketState::Inside(ticket.number));
-        self.update((ticket.showtime, user), state, |entry| entry.idle_rounds = 0);
+        self.update((ticket.queue.showtime(), user), state, |entry| entry.idle_rounds = 0);
     }
 
     /// Records a user's request for a showtime.

@@ -1,27 +1,13 @@
 //! Broadcast channels for live streams. Each message is serialised once for all subscribers.
 
-use super::seats::RenderedSeats;
 use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::broadcast::{self, Receiver, Sender, WeakSender};
 
 /// The number of seat messages buffered for a client. A client that lags further is disconnected.
-const MESSAGES_MAX: usize = 64;
+pub(super) const SEAT_MESSAGES_MAX: usize = 64;
 /// Queue streams are divided into this many cohorts, which get each status in turn.
-const QUEUE_COHORTS: usize = 64;
-
-/// The broadcasters of one showtime.
-pub(crate) struct Broadcasters {
-    /// Buffers only the newest status.
-    pub(crate) queue: [Broadcaster<StatusEvent>; QUEUE_COHORTS],
-    pub(crate) seats: Broadcaster<RenderedSeats>,
-}
-
-impl Broadcasters {
-    pub(crate) fn new() -> Self {
-        Self { queue: std::array::from_fn(|_| Broadcaster::new(1)), seats: Broadcaster::new(MESSAGES_MAX) }
-    }
-}
+pub(super) const QUEUE_COHORTS: usize = 64;
 
 /// The broadcast channel of one stream. A publisher task runs while there are subscribers.
 pub(crate) struct Broadcaster<T> {
@@ -32,7 +18,7 @@ pub(crate) struct Broadcaster<T> {
 }
 
 impl<T: Clone> Broadcaster<T> {
-    fn new(waiting_max: usize) -> Self {
+    pub(super) fn new(waiting_max: usize) -> Self {
         Self { sender: Mutex::new(None), capacity: waiting_max }
     }
 

@@ -89,6 +89,11 @@ impl Layout {
         }
     }
 
+    /// The price band that a request names.
+    pub(crate) fn require_category(&self, name: String) -> Result<CategoryId, ServiceError> {
+        self.map.category_id(&name).ok_or(ServiceError::UnknownCategory { category: name })
+    }
+
     /// Seat ids also count the seats that a correction has removed, but this does not.
     pub(crate) fn seat_count(&self) -> usize {
         self.corrected_map.seat_count()

@@ -1,13 +1,14 @@
-//! [`ShowtimeCache`]: cached showtimes and layouts, and the feeds that keep them current.
+//! [`ShowtimeCache`]: cached queues, showtimes and layouts, and the feeds that keep them current.
 
 use super::events::GroupEvents;
 use super::feed::Feed;
 use super::forwards::HOPS_MAX;
 use super::holders::HolderCache;
 use super::layout::Layout;
+use super::queue::{Queue, QueueData, RoomRun, Round, WeakQueue};
 use super::read_your_writes::SeatWrite;
+use super::rehearsal::read_rehearsal;
 use super::showtime::Showtime;
-use super::temporary::{read_from_group, read_round, run_as_showtime};
 use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::metrics::Metrics;
@@ -18,15 +19,16 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::ClusterCalls;
 use vestibule_cluster::seams::Clock;
 use vestibule_engine::{
-    GetGroups, GetRoomOfRun, GetShowtimeRecord, GetVenue, GetVenueSeatMap, GroupId, GroupRecord, HoldId, Holder,
-    Refusal, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketId, UserId, VenueId, VenueRecord,
+    GetGroups, GetRoomOfRun, GetShowtime, GetShowtimeRecord, GetTour, GetVenue, GetVenueSeatMap, GroupId, GroupRecord,
+    HoldId, Holder, OrganisationId, QueueId, Refusal, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketId, TourId,
+    UserId, VenueId, VenueRecord,
 };
 
 /// The TTL of negative cache entries, which keep guessed showtime ids from reaching the directory.
@@ -37,21 +39,21 @@ const TICKET_INDEXES_MAX: usize = 200_000;
 /// The minimum interval between group count queries triggered by unknown groups.
 const GROUPS_AGE_MIN: Duration = Duration::from_secs(1);
 
-/// The gateway's cache of showtimes and venue layouts.
+/// The gateway's cache of queues, showtimes and venue layouts.
 pub(crate) struct ShowtimeCache {
     cluster: ClusterCalls,
     clock: Arc<dyn Clock>,
     config: Arc<GatewayConfig>,
     metrics: Metrics,
-    showtimes: Mutex<LruCache<ShowtimeId, Arc<Showtime>>>,
-    /// Showtimes that are in use, for instance by open streams, even if they have dropped out of `showtimes`. Loading a
+    queues: Mutex<LruCache<QueueId, Queue>>,
+    /// Queues that are in use, for instance by open streams, even if they have dropped out of `queues`. Loading a
     /// second copy would take the feed away from the first.
-    in_use: Mutex<BTreeMap<ShowtimeId, Weak<Showtime>>>,
-    absent: TtlCache<ShowtimeId, ()>,
+    in_use: Mutex<BTreeMap<QueueId, WeakQueue>>,
+    absent: TtlCache<QueueId, ()>,
     layouts: Mutex<LruCache<VenueId, Arc<Layout>>>,
     former_layouts: Mutex<LruCache<(VenueId, u32), Arc<Layout>>>,
     former_loading: SingleFlight<(VenueId, u32), Arc<Layout>>,
-    showtimes_loading: SingleFlight<ShowtimeId, Arc<Showtime>>,
+    queues_loading: SingleFlight<QueueId, Queue>,
     layouts_loading: SingleFlight<VenueId, Arc<Layout>>,
     feeds: Mutex<BTreeMap<GroupId, Feed>>,
     events: Mutex<BTreeMap<GroupId, Arc<GroupEvents>>>,
@@ -61,14 +63,6 @@ pub(crate) struct ShowtimeCache {
     /// The log index of the last change of a ticket made through this gateway.
     ticket_indexes: Mutex<LruCache<TicketId, u64>>,
     holders: Arc<HolderCache>,
-}
-
-/// The queues without seats that a lookup accepts.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Seatless {
-    None,
-    Rounds,
-    All,
 }
 
 fn bounded<K: std::hash::Hash + Eq, V>(max: usize) -> Mutex<LruCache<K, V>> {
@@ -86,13 +80,13 @@ impl ShowtimeCache {
             cluster,
             clock,
             metrics,
-            showtimes: bounded(config.showtimes_max),
+            queues: bounded(config.showtimes_max),
             in_use: Mutex::default(),
             absent: TtlCache::with_ttl(ABSENT_MAX, ABSENT_AGE_MAX),
             layouts: bounded(config.layouts_max),
             former_layouts: bounded(config.layouts_max),
             former_loading: SingleFlight::default(),
-            showtimes_loading: SingleFlight::default(),
+            queues_loading: SingleFlight::default(),
             layouts_loading: SingleFlight::default(),
             feeds: Mutex::default(),
             events: Mutex::default(),
@@ -104,47 +98,29 @@ impl ShowtimeCache {
         }
     }
 
-    /// A showtime that is on sale, or was. A tour's round and a room's run count as missing.
-    pub(crate) fn showtime(
-        self: &Arc<Self>,
-        id: ShowtimeId,
-    ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
-        self.find_showtime(id, Seatless::None)
-    }
-
-    /// Like [`showtime`](Self::showtime), but also finds a tour's round.
-    pub(crate) fn showtime_or_round(
-        self: &Arc<Self>,
-        id: ShowtimeId,
-    ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
-        self.find_showtime(id, Seatless::Rounds)
-    }
-
-    /// Like [`showtime`](Self::showtime), but also finds a round or a room's run. Use it where only the queue matters.
-    pub(crate) fn showtime_or_run(
-        self: &Arc<Self>,
-        id: ShowtimeId,
-    ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
-        self.find_showtime(id, Seatless::All)
-    }
-
-    async fn find_showtime(self: &Arc<Self>, id: ShowtimeId, accepts: Seatless) -> Result<Arc<Showtime>, ServiceError> {
-        let showtime = match self.lookup_showtime(id)? {
-            Some(showtime) => showtime,
-            None => {
-                let cache = Arc::clone(self);
-                self.showtimes_loading.join(id, || async move { cache.load_showtime(id).await }).await?
-            }
-        };
-        if accepts != Seatless::All && showtime.info.room.is_some() || accepts == Seatless::None && id.is_round() {
-            return Err(no_such_showtime());
+    /// A performance or a date that is on sale, or was. A tour's round and a room's run are only [queues](Self::queue).
+    pub(crate) async fn showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
+        match self.queue(id.own_queue()).await? {
+            Queue::Showtime(showtime) => Ok(showtime),
+            Queue::Round(_) | Queue::Run(_) => Err(no_such_showtime()),
         }
-        showtime.refresh_schedule_if_stale().await;
-        if showtime.is_outdated() && !self.cluster.is_silent(GroupId::DIRECTORY) {
+    }
+
+    /// The queue of a performance, a date, a round or a room's run.
+    pub(crate) async fn queue(self: &Arc<Self>, id: QueueId) -> Result<Queue, ServiceError> {
+        let load = || {
             let cache = Arc::clone(self);
-            return self.showtimes_loading.join(id, || async move { cache.load_showtime(id).await }).await;
+            async move { cache.load_queue(id).await }
+        };
+        let queue = match self.lookup_queue(id)? {
+            Some(queue) => queue,
+            None => self.queues_loading.join(id, load).await?,
+        };
+        queue.refresh_schedule_if_stale().await;
+        if queue.is_outdated() && !self.cluster.is_silent(GroupId::DIRECTORY) {
+            return self.queues_loading.join(id, load).await;
         }
-        Ok(showtime)
+        Ok(queue)
     }
 
     /// The ids that a showtime had before its relocations, newest first. Empty if there is no such showtime.
@@ -162,78 +138,95 @@ impl ShowtimeCache {
         Ok(ids)
     }
 
-    /// Returns a showtime only if it is cached. Its schedule may be stale.
-    pub(crate) fn cached_showtime(&self, id: ShowtimeId) -> Option<Arc<Showtime>> {
-        self.showtimes.lock().get(&id).filter(|it| !it.is_outdated()).cloned()
+    /// Returns a queue only if it is cached. Its schedule may be stale.
+    pub(crate) fn cached_queue(&self, id: QueueId) -> Option<Queue> {
+        self.queues.lock().get(&id).filter(|it| !it.is_outdated()).cloned()
     }
 
-    /// Looks up a showtime in memory. Fails on a negative cache hit.
-    fn lookup_showtime(&self, id: ShowtimeId) -> Result<Option<Arc<Showtime>>, ServiceError> {
-        if let Some(showtime) = self.cached_showtime(id) {
-            return Ok(Some(showtime));
+    /// Looks up a queue in memory. Fails on a negative cache hit.
+    fn lookup_queue(&self, id: QueueId) -> Result<Option<Queue>, ServiceError> {
+        if let Some(queue) = self.cached_queue(id) {
+            return Ok(Some(queue));
         }
         if self.absent.get_fresh(&id).is_some() {
             return Err(no_such_showtime());
         }
-        let held = self.in_use.lock().get(&id).and_then(Weak::upgrade).filter(|it| !it.is_outdated());
-        if let Some(showtime) = &held {
-            self.showtimes.lock().put(id, Arc::clone(showtime));
+        let held = self.in_use.lock().get(&id).and_then(WeakQueue::upgrade).filter(|it| !it.is_outdated());
+        if let Some(queue) = &held {
+            self.queues.lock().put(id, queue.clone());
         }
         Ok(held)
     }
 
-    async fn load_showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
-        if let Some(showtime) = self.lookup_showtime(id)? {
-            return Ok(showtime);
+    async fn load_queue(self: &Arc<Self>, id: QueueId) -> Result<Queue, ServiceError> {
+        if let Some(queue) = self.lookup_queue(id)? {
+            return Ok(queue);
         }
+        let found = match id.tour() {
+            Some(tour) if id.showtime().is_round() => self.read_round(tour, id.showtime()).await?,
+            _ => self.read_showtime_or_run(id.showtime()).await?,
+        };
+        let Some(queue) = found else {
+            self.absent.put(id, ());
+            return Err(no_such_showtime());
+        };
+        // The queue's group exists, which saves the first command a directory query.
+        self.groups.fetch_max(id.group().0, Ordering::Relaxed);
+        let mut held = self.in_use.lock();
+        held.retain(|_, queue| queue.upgrade().is_some());
+        // Another request may have loaded it meanwhile, if this one began before the queue appeared.
+        let queue = held.get(&id).and_then(WeakQueue::upgrade).filter(|it| !it.is_outdated()).unwrap_or(queue);
+        held.insert(id, queue.downgrade());
+        drop(held);
+        self.queues.lock().put(id, queue.clone());
+        Ok(queue)
+    }
+
+    async fn read_round(&self, tour: TourId, id: ShowtimeId) -> Result<Option<Queue>, ServiceError> {
+        let listing = self.cluster.read(GetTour(tour)).await?;
+        if listing.is_none() {
+            if !id.is_rehearsal() {
+                return Ok(None);
+            }
+            self.check_group(id.group(), no_such_showtime).await?;
+        }
+        let Some(view) = self.cluster.find(GetShowtime(id), 0).await? else { return Ok(None) };
+        Ok(Some(Queue::Round(Round::new(self.new_queue_data(id, view.organisation), listing.map(Arc::from)))))
+    }
+
+    async fn read_showtime_or_run(self: &Arc<Self>, id: ShowtimeId) -> Result<Option<Queue>, ServiceError> {
         // A lagging replica must not bring the plan from before a correction back.
-        let outdated = self.showtimes.lock().peek(&id).is_some();
+        let outdated = self.queues.lock().peek(&id.own_queue()).is_some();
         let on_sale =
             |found: Option<Box<ShowtimeRecord>>| found.filter(|record| record.state != ShowtimeState::Provisioning);
         let found = match outdated {
             true => self.cluster.read(GetShowtimeRecord(id)).await?,
             false => self.cluster.find_map(GetShowtimeRecord(id), 0, on_sale).await?.map(|it| it.0),
         };
-        let (record, layout, room) = if let Some(record) = found {
+        let (record, layout) = if let Some(record) = found {
             let layout = self.layout_version(record.venue, record.seat_map_version).await?;
-            (*record, layout, None)
-        } else if let Some(tour) = id.tour()
-            && id.is_round()
-            && let Some((record, venue)) = read_round(&self.cluster, tour, id).await?
-        {
-            (record, Arc::new(Layout::new(&venue)?), None)
+            (*record, layout)
         } else if let Some(room) = self.cluster.read(GetRoomOfRun(id)).await? {
-            let (record, venue) = run_as_showtime(&room);
-            (record, Arc::new(Layout::new(&venue)?), Some(room.room))
-        } else if id.is_rehearsal()
-            && self.check_group(id.group(), no_such_showtime).await.map(|()| true)?
-            && let Some((record, venue)) = read_from_group(&self.cluster, id).await?
-        {
-            (record, Arc::new(Layout::new(&venue)?), None)
+            return Ok(Some(Queue::Run(RoomRun::new(self.new_queue_data(id, room.organisation), &room))));
+        } else if id.is_rehearsal() {
+            self.check_group(id.group(), no_such_showtime).await?;
+            let Some((record, venue)) = read_rehearsal(&self.cluster, id).await? else { return Ok(None) };
+            (record, Arc::new(Layout::new(&venue)?))
         } else {
-            self.absent.put(id, ());
-            return Err(no_such_showtime());
+            return Ok(None);
         };
-        // The showtime's group exists, which saves the first command a directory query.
-        self.groups.fetch_max(id.group().0, Ordering::Relaxed);
-        let cluster = self.cluster.clone();
-        let config = Arc::clone(&self.config);
-        let showtime =
-            Showtime::new(&record, room, layout, cluster, Arc::clone(&self.clock), config, self.events(id.group()));
-        let mut held = self.in_use.lock();
-        held.retain(|_, showtime| showtime.strong_count() > 0);
-        // Another request may have loaded it meanwhile, if this one began before the showtime appeared.
-        let showtime = held.get(&id).and_then(Weak::upgrade).filter(|it| !it.is_outdated()).unwrap_or(showtime);
-        held.insert(id, Arc::downgrade(&showtime));
-        drop(held);
-        self.showtimes.lock().put(id, Arc::clone(&showtime));
-        Ok(showtime)
+        Ok(Some(Queue::Showtime(Showtime::new(&record, layout, self.new_queue_data(id, record.organisation)))))
     }
 
-    /// Clears the negative cache entry of a newly created showtime.
+    fn new_queue_data(&self, id: ShowtimeId, organisation: OrganisationId) -> QueueData {
+        let config = Arc::clone(&self.config);
+        QueueData::new(id, organisation, self.cluster.clone(), Arc::clone(&self.clock), config, self.events(id.group()))
+    }
+
+    /// Clears the negative cache entry of a newly created showtime, round or run.
     pub(crate) fn record_created(&self, id: ShowtimeId) {
-        self.showtimes_loading.invalidate(&id);
-        self.absent.evict(&id);
+        self.queues_loading.invalidate(&id.own_queue());
+        self.absent.evict(&id.own_queue());
     }
 
     /// The shared event log state of a group.
@@ -316,8 +309,10 @@ impl ShowtimeCache {
     /// Invalidates cached data after a venue's name or city changed.
     pub(crate) fn evict_venue(&self, venue: VenueId) {
         self.evict_layout(venue);
-        let held: Vec<_> = self.in_use.lock().values().filter_map(Weak::upgrade).collect();
-        held.iter().filter(|showtime| showtime.info.venue == venue).for_each(|showtime| showtime.invalidate_schedule());
+        let held: Vec<_> = self.in_use.lock().values().filter_map(WeakQueue::upgrade).collect();
+        for showtime in held.iter().filter_map(Queue::showtime).filter(|showtime| showtime.info.venue == venue) {
+            showtime.queue.invalidate_schedule();
+        }
     }
 
     /// Returns a showtime with its seats loaded and subscribed to the group's feed.
@@ -351,8 +346,8 @@ impl ShowtimeCache {
 
     /// Call this when this gateway has released a hold.
     pub(crate) fn record_release(&self, hold: HoldId) {
-        let showtime = self.holder(hold).and_then(|holder| self.showtimes.lock().get(&holder.showtime).cloned());
-        if let Some(showtime) = showtime {
+        let queue = self.holder(hold).and_then(|holder| self.queues.lock().get(&holder.showtime.own_queue()).cloned());
+        if let Some(Queue::Showtime(showtime)) = queue {
             showtime.record_write(SeatWrite::Released(hold));
         }
     }
@@ -392,7 +387,7 @@ impl ShowtimeCache {
     /// Updates the metrics of this cache.
     pub(crate) fn update_metrics(&self) {
         let age = self.feeds.lock().values().map(Feed::age).max().unwrap_or_default();
-        self.metrics.set_cache_stats(age, self.showtimes.lock().len());
+        self.metrics.set_cache_stats(age, self.queues.lock().len());
     }
 }
 

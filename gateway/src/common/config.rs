@@ -60,6 +60,11 @@ pub struct GatewayConfig {
 }
 
 impl GatewayConfig {
+    /// When a request that starts now stops waiting for a change of many dates, and answers with 202.
+    pub(crate) fn long_change_deadline(&self) -> tokio::time::Instant {
+        tokio::time::Instant::now() + self.request_timeout * 3 / 4
+    }
+
     /// How long a request waits for a payment provider: three quarters of the request timeout, at most 30 seconds. This
     /// leaves time to tell the buyer not to pay again.
     pub fn provider_timeout(&self) -> Duration {

@@ -70,9 +70,9 @@ pub(super) async fn respond(
     let (cookie, wait_secs, refresh_secs) = match &ticket {
         None => (None, None, REFRESH_SECS_MAX),
         Some(ticket) => match ticket.session_expires_at {
-            Some(until) => (Some(session_of(room, id_of(ticket), until, now).sign(signer, client.address)), Some(0), 1),
+            Some(until) => (Some(session_of(room, ticket.id(), until, now).sign(signer, client.address)), Some(0), 1),
             None => {
-                let cookie = signer.sign(WAITING, &format!("{}.{}", id_of(ticket), ticket.user), "");
+                let cookie = signer.sign(WAITING, &format!("{}.{}", ticket.id(), ticket.user), "");
                 (Some(cookie), ticket.eta_secs, poll_after_secs(ticket, None).min(REFRESH_SECS_MAX))
             }
         },
@@ -100,7 +100,7 @@ pub(super) async fn respond(
         let cookie = HeaderValue::try_from(set(COOKIE, &value, COOKIE_TTL_SECS, site));
         headers.insert(header::SET_COOKIE, cookie.map_err(Problem::internal)?);
     }
-    let admitted = ticket.as_ref().filter(|it| it.session_expires_at.is_some()).map(id_of);
+    let admitted = ticket.as_ref().filter(|it| it.session_expires_at.is_some()).map(TicketView::id);
     Ok(((StatusCode::TOO_MANY_REQUESTS, headers, Extension(OwnBody), Json(body)).into_response(), admitted))
 }
 
@@ -117,7 +117,7 @@ async fn advance(
     if matches!(room.state, None | Some(QueueState::Scheduled | QueueState::Closed)) || !client.charge(&Method::GET) {
         return Ok(None);
     }
-    let known = match known.filter(|(ticket, _)| ticket.showtime == room.record.run) {
+    let known = match known.filter(|(ticket, _)| ticket.queue.showtime() == room.record.run) {
         Some((ticket, user)) => match app.queue.get_queue_ticket(guest(user), ticket).await {
             // A restored backup may lack the ticket. Without a new one, the client would wait until its cookie expires.
             Err(error) if error.is_not_found() => None,
@@ -135,12 +135,8 @@ async fn advance(
         }
     };
     if ticket.state == TicketState::Called {
-        let claimed = app.queue.claim_admission(guest(ticket.user), id_of(&ticket), &key).await?;
+        let claimed = app.queue.claim_admission(guest(ticket.user), ticket.id(), &key).await?;
         ticket.session_expires_at = Some(claimed.value);
     }
     Ok(Some(ticket))
-}
-
-fn id_of(ticket: &TicketView) -> TicketId {
-    TicketId { showtime: ticket.showtime, number: ticket.number }
 }

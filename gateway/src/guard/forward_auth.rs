@@ -64,7 +64,7 @@ fn admit(
         }
         app.rooms.record_activity(ticket);
         // Otherwise a page load renews the session, by going through the gateway and back.
-        let is_renewable = ticket.showtime == room.record.run && room.state == Some(QueueState::Open);
+        let is_renewable = ticket.queue.showtime() == room.record.run && room.state == Some(QueueState::Open);
         let is_due = !room.options.renew_on_activity && unix_secs(now) >= session.renews_at && is_renewable;
         !(is_due && is_get(method, headers) && is_top_level_navigation(headers))
     };

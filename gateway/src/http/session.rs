@@ -168,7 +168,8 @@ fn path_resource(params: &PathParams) -> Option<ResourceId> {
 /// The showtime of the resource in the path.
 pub(crate) async fn showtime_of(app: &AppState, params: &PathParams) -> Result<Option<ShowtimeId>, ServiceError> {
     match path_resource(params) {
-        Some(ResourceId::Showtime(showtime) | ResourceId::Ticket(TicketId { showtime, .. })) => Ok(Some(showtime)),
+        Some(ResourceId::Showtime(showtime)) => Ok(Some(showtime)),
+        Some(ResourceId::Ticket(ticket)) => Ok(Some(ticket.queue.showtime())),
         Some(ResourceId::Hold(hold)) => app.checkout.showtime_of_hold(hold).await,
         Some(ResourceId::Order(order)) => app.checkout.showtime_of_order(order).await,
         None => Ok(None),

@@ -189,8 +189,8 @@ async fn begin_audit(
         Ok(organisation) => organisation,
         // An operator acts for the organisation that owns the showtime.
         _ => match session::showtime_of(app, &params).await? {
-            Some(id) => match app.ctx.cache.showtime_or_run(id).await {
-                Ok(showtime) => showtime.info.organisation,
+            Some(id) => match app.ctx.cache.queue(id.own_queue()).await {
+                Ok(queue) => queue.organisation(),
                 Err(_) => return Ok(None),
             },
             None => return Ok(None),

@@ -2,7 +2,7 @@
 //!
 //! Waking every stream at once would delay all other requests. Streams therefore form cohorts, each with its own publisher.
 
-use crate::cache::{Showtime, Status, StatusEvent};
+use crate::cache::{Queue, Status, StatusEvent};
 use crate::common::metrics::StreamEnd;
 use crate::common::streams::{HEARTBEAT, OpenStream};
 use crate::http::cache_control;
@@ -48,12 +48,11 @@ pub(crate) async fn watch(
     headers: HeaderMap,
 ) -> ApiResult<Raw> {
     let open = app.streams.try_open("queue")?;
-    let showtime = app.ctx.cache.showtime_or_run(id).await?;
-    let cohorts = &showtime.broadcasters.queue;
+    let queue = app.ctx.cache.queue(id.own_queue()).await?;
+    let cohorts = queue.broadcasters();
     let cohort = (0..cohorts.len()).min_by_key(|&at| cohorts[at].subscriber_count() / COHORT_STEP).unwrap_or(0);
-    let updates =
-        cohorts[cohort].subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), cohort, readers))));
-    let status = showtime.status().await?;
+    let updates = cohorts[cohort].subscribe(|readers| drop(tokio::spawn(publish(queue.clone(), cohort, readers))));
+    let status = queue.status().await?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok()?.parse().ok());
     let has_seen = status.history != 0 && last_id == Some(last_event(&status));
     let seen = event_of(&status);
@@ -83,21 +82,21 @@ fn retry(app: &AppState) -> Bytes {
 }
 
 /// Watches the status for one cohort, while it has clients.
-async fn publish(showtime: Arc<Showtime>, cohort: usize, readers: Sender<StatusEvent>) {
-    let cohorts = &showtime.broadcasters.queue;
+async fn publish(queue: Queue, cohort: usize, readers: Sender<StatusEvent>) {
+    let cohorts = queue.broadcasters();
     let mut last = None;
     let mut last_state = None;
     let mut next_at = Instant::now();
     while cohorts[cohort].has_subscribers(&readers) {
-        showtime.refresh_schedule_if_stale().await;
-        let mut status = showtime.status().await;
+        queue.refresh_schedule_if_stale().await;
+        let mut status = queue.status().await;
         if let Ok(now) = &status
             && last_state.replace(now.view.state).is_some_and(|state| state != now.view.state)
         {
             next_at = Instant::now();
             if cohort > 0 {
                 sleep_until(next_at + COHORT_DELAY * cohort as u32).await;
-                status = showtime.status().await;
+                status = queue.status().await;
             }
         }
         match status.map(|status| (event_of(&status), status.view.sale.admission.claim_ttl)) {
@@ -112,7 +111,7 @@ async fn publish(showtime: Arc<Showtime>, cohort: usize, readers: Sender<StatusE
                 last = Some(event);
                 next_at = Instant::now() + interval - interval * cohort as u32 / (3 * cohorts.len() as u32);
             }
-            Err(problem) => tracing::debug!(showtime = %showtime.id(), code = %problem.code(), "no status to send"),
+            Err(problem) => tracing::debug!(showtime = %queue.id(), code = %problem.code(), "no status to send"),
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }

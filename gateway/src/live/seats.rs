@@ -58,7 +58,7 @@ pub(crate) async fn watch(
     })?;
     let open = app.streams.try_open("seats")?;
     let showtime = app.ctx.cache.seats(id).await?;
-    let changes = showtime.broadcasters.seats.subscribe(|readers| {
+    let changes = showtime.seat_broadcaster.subscribe(|readers| {
         showtime.begin_live();
         tokio::spawn(publish(Arc::clone(&showtime), readers));
     });
@@ -92,7 +92,7 @@ async fn follow_terms(showtime: &Arc<Showtime>) {
 }
 
 async fn publish_seats(showtime: &Showtime, readers: Sender<RenderedSeats>) {
-    while showtime.broadcasters.seats.has_subscribers(&readers) {
+    while showtime.seat_broadcaster.has_subscribers(&readers) {
         if let Some(message) = showtime.next_live(Instant::now() + HEARTBEAT).await {
             // Sending fails only if all clients have left.
             let _ = readers.send(message);

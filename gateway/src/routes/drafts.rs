@@ -100,7 +100,7 @@ pub(super) async fn repeat(
         let time = it.time.parse().map_err(|_| out_of_bounds("times", "expected a time such as 19:30"))?;
         rule.by_time.entry(time).or_default().extend(parse_weekdays("times", &it.weekdays)?);
     }
-    app.runs.repeat_dates(caller, id, &key, &rule).await?;
+    app.timetables.repeat_dates(caller, id, &key, &rule).await?;
     draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await
 }
 

@@ -23,7 +23,7 @@ use vestibule_engine::{
 };
 
 pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> ApiResult<EntryBody> {
-    app.ctx.cache.showtime_or_round(id).await?;
+    app.ctx.cache.queue(id.own_queue()).await?.require_sale()?;
     json(StatusCode::OK, &EntryBody::from(app.queue.get_gate(id, false).await?.gate))
 }
 
@@ -82,7 +82,7 @@ pub(super) async fn challenge(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> ApiResult<AnyObject> {
-    app.ctx.cache.showtime_or_round(id).await?;
+    app.ctx.cache.queue(id.own_queue()).await?.require_sale()?;
     any_object(StatusCode::OK, &app.queue.create_proof_of_work_challenge(id, caller.buyer()?).await?)
 }
 

@@ -5,7 +5,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::place_link;
 use crate::http::responses::{ApiResult, Reply, json, no_content, public_json, replayed, with_age};
-use crate::services::{AppState, DrawInclusionProof, QueueJoinResult, WriteResult, ticket_id};
+use crate::services::{AppState, DrawInclusionProof, QueueJoinResult, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -26,7 +26,7 @@ pub(super) async fn status(
     Id(id): Id<ShowtimeId>,
     headers: HeaderMap,
 ) -> ApiResult<QueueStatusBody> {
-    let status = app.ctx.cache.showtime_or_run(id).await?.status().await?;
+    let status = app.ctx.cache.queue(id.own_queue()).await?.status().await?;
     let response = status.body.respond(&headers, &app.ctx.blocking_pool, Media::Json, CACHE_ONE_SECOND).await?;
     Ok(with_age(Reply::encoded(response), &status))
 }
@@ -34,7 +34,7 @@ pub(super) async fn status(
 /// Like [`status`], but returns `None` unless the response can be served from the cache immediately.
 pub(crate) fn cached_status_response(app: &AppState, id: ShowtimeId, headers: &HeaderMap) -> Option<Response> {
     // A relocation closes the sale under its former id, which the router forwards.
-    let status = app.ctx.cache.cached_showtime(id)?.cached_status(|| app.ctx.forwards.is_unmoved(id))?;
+    let status = app.ctx.cache.cached_queue(id.own_queue())?.cached_status(|| app.ctx.forwards.is_unmoved(id))?;
     status.try_respond(headers, Media::Json.name(), CACHE_ONE_SECOND)
 }
 
@@ -48,8 +48,8 @@ pub(super) async fn join(
     let written = app.queue.join_queue(caller, showtime, &key).await?;
     let QueueJoinResult { ticket, joined } = written.value;
 
-    let id = ticket_id(&ticket);
-    let starts_at = app.queue.showtime_start(id.showtime).await;
+    let id = ticket.id();
+    let starts_at = app.queue.queue_end(id.queue).await;
     let token = app.ctx.tokens.issue_ticket(caller, id, written.index, starts_at).await?;
     let opens_in = app.queue.time_until_opening(&ticket).await;
     let body = TicketBody::new(&ticket, opens_in, Some(token));
@@ -86,7 +86,8 @@ async fn admission_response(
     ticket: TicketId,
     written: WriteResult<Timestamp>,
 ) -> ApiResult<AdmissionGrant> {
-    let admission_token = app.ctx.tokens.issue_admission(caller, ticket.showtime, ticket.number, written.value).await?;
+    let admission_token =
+        app.ctx.tokens.issue_admission(caller, ticket.queue.showtime(), ticket.number, written.value).await?;
     let body = AdmissionGrant { admission_token: admission_token.into(), expires_at: Time::from(written.value) };
     Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
 }
@@ -134,8 +135,8 @@ pub(super) async fn link(
 /// The commitment, plus the entrants once they are fixed, plus the result after the
 /// draw.
 pub(super) async fn draw(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> ApiResult<DrawBody> {
-    let showtime = app.ctx.cache.showtime_or_run(id).await?;
-    public_json(&DrawBody::from(app.queue.get_draw(&showtime).await?))
+    let queue = app.ctx.cache.queue(id.own_queue()).await?;
+    public_json(&DrawBody::from(app.queue.get_draw(&queue).await?))
 }
 
 pub(super) async fn receipt(
@@ -151,5 +152,5 @@ pub(super) async fn receipt(
 
 /// The ticket, if it belongs to the showtime in the path, or to its tour.
 pub(super) fn require_ticket_in(showtime: ShowtimeId, ticket: TicketId) -> Result<TicketId, ServiceError> {
-    if ticket.showtime.is_same_sale(showtime) { Ok(ticket) } else { Err(no_such_ticket()) }
+    if ticket.queue.showtime().is_same_sale(showtime) { Ok(ticket) } else { Err(no_such_ticket()) }
 }

@@ -120,7 +120,7 @@ pub(super) async fn versioned_response(app: &AppState, caller: Caller, id: Showt
 /// Adds a `Vestibule-Warning` header for each conflict in a published showtime's timetable. The change has been made by
 /// then, so a failed check does not fail the request.
 pub(super) async fn with_timetable_warnings<T>(app: &AppState, id: ShowtimeId, mut response: Reply<T>) -> Reply<T> {
-    match Box::pin(app.runs.timetable_warnings(id)).await {
+    match Box::pin(app.timetables.timetable_warnings(id)).await {
         Ok(warnings) => warnings.iter().for_each(|warning| warn(&mut response, warning)),
         Err(error) if error.is_not_found() => {}
         Err(_) => warn(&mut response, "the timetable could not be checked"),

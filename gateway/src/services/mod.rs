@@ -114,7 +114,7 @@ pub use payments::provider_comparison::{ReconcileAction, ReconciledItem, Reconci
 pub(crate) use payments::refund_routing::{NextRefundStatus, counter_payout_max, is_staff_entry, is_staff_method};
 pub(crate) use payments::refunds::{RefundPreview, RefundSelection, refundable_amount};
 pub(crate) use pricing::ticket_type_spec::TicketTypeSpec;
-pub(crate) use queue::admission::{QueueJoinResult, ticket_id};
+pub(crate) use queue::admission::QueueJoinResult;
 pub(crate) use queue::beacons::run_beacon_delivery;
 pub(crate) use queue::buyer_stage::{BuyerStage, is_in_queue};
 pub(crate) use queue::draw::DrawInclusionProof;

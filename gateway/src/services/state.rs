@@ -22,7 +22,8 @@ use super::readiness::ReadinessService;
 use super::receipts::ReceiptService;
 use super::rooms::RoomService;
 use super::sales::SalesService;
-use super::sales::runs::RunService;
+use super::sales::other_dates::OtherDatesService;
+use super::sales::timetable_service::TimetableService;
 use super::sales::tours::TourService;
 use super::sessions::SessionService;
 use crate::cache::PageCache;
@@ -51,7 +52,8 @@ pub(crate) struct AppStateFields {
     pub(crate) access_codes: AccessCodeService,
     pub(crate) pricing: Arc<PricingService>,
     pub(crate) sales: Arc<SalesService>,
-    pub(crate) runs: RunService,
+    pub(crate) other_dates: OtherDatesService,
+    pub(crate) timetables: TimetableService,
     pub(crate) tours: TourService,
     pub(crate) rooms: Arc<RoomService>,
     pub(crate) inventory: Arc<InventoryService>,
@@ -91,7 +93,8 @@ impl AppState {
         let pricing = PricingService::new(&ctx);
         let sales = SalesService::new(&ctx, &queue, &pricing);
         let rooms = RoomService::new(&ctx, &queue);
-        let runs = RunService::new(&ctx, &sales);
+        let other_dates = OtherDatesService::new(&ctx, &sales);
+        let timetables = TimetableService::new(&ctx, &sales);
         let inventory = InventoryService::new(&ctx, &sales);
         let payments = PaymentService::new(&ctx);
         let bank_transfers = BankTransferService::new(&ctx, &payments);
@@ -145,7 +148,8 @@ impl AppState {
             queue,
             pricing,
             sales,
-            runs,
+            other_dates,
+            timetables,
             rooms,
             inventory,
             payments,

@@ -148,10 +148,14 @@ impl Caller {
     pub(crate) fn holder_of(&self, ticket: TicketId) -> Result<UserId, ServiceError> {
         match self.grant {
             Grant::Access { .. } => Ok(self.user),
-            Grant::DeviceLink { showtime, .. } if showtime.is_same_sale(ticket.showtime) => Ok(self.user),
+            Grant::DeviceLink { showtime, .. } if showtime.is_same_sale(ticket.queue.showtime()) => Ok(self.user),
             Grant::DeviceLink { .. } => Err(no_such_ticket()),
             Grant::Ticket { showtime, number, .. } | Grant::Admission { showtime, number } => {
-                if (TicketId { showtime, number }) == ticket { Ok(self.user) } else { Err(no_such_ticket()) }
+                if (TicketId { queue: showtime.own_queue(), number }) == ticket {
+                    Ok(self.user)
+                } else {
+                    Err(no_such_ticket())
+                }
             }
         }
     }

@@ -330,7 +330,7 @@ impl Tokens {
     ) -> Result<String, ServiceError> {
         let mut claims = self.claims(TICKET, caller.user, &jti_prefix(caller), self.showtime_token_expiry(starts_at));
         claims.position = Some(position);
-        self.sign_for_ticket(claims, ticket.showtime, ticket.number).await
+        self.sign_for_ticket(claims, ticket.queue.showtime(), ticket.number).await
     }
 
     /// Issues a place token, which gives another device access to the owner's holdings in one showtime. Also returns
@@ -340,7 +340,7 @@ impl Tokens {
         let exp = self.showtime_token_expiry(starts_at);
         let mut claims = self.claims(PLACE, caller.user, &jti_prefix(caller), exp);
         claims.position = Some(position);
-        let token = self.sign_for_ticket(claims, ticket.showtime, ticket.number).await?;
+        let token = self.sign_for_ticket(claims, ticket.queue.showtime(), ticket.number).await?;
         Ok((token, Timestamp(exp.saturating_mul(1_000))))
     }
 

@@ -40,7 +40,7 @@ impl KeyRing {
         let mut bytes = [
             &owner.user.0.to_be_bytes()[..],
             &[u8::from(owner.is_guest)],
-            &ticket.showtime.0.to_be_bytes(),
+            &ticket.queue.showtime().0.to_be_bytes(),
             &u32::try_from(ticket.number.0).ok()?.to_be_bytes(),
             &position.to_be_bytes(),
             &u32::try_from(until.0 / MINUTE).ok()?.to_be_bytes(),
@@ -64,7 +64,7 @@ impl KeyRing {
         let position = u64::from_be_bytes(take_bytes(&mut payload)?);
         let until = Timestamp(u64::from(u32::from_be_bytes(take_bytes(&mut payload)?)) * MINUTE);
         let owner = Caller::without_staff_role(user, Grant::DeviceLink { showtime, log_index: position }, is_guest);
-        let ticket = TicketId { showtime, number };
+        let ticket = TicketId { queue: showtime.own_queue(), number };
         Some((PlaceGrant { owner, ticket, position, starts_at: Timestamp::default() }, until))
     }
 }

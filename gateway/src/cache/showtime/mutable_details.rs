@@ -13,15 +13,12 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    GetRoomOfRun, GetSchedule, GetShowtimeRecord, GetTerms, GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord,
-    ShowtimeSchedule, ShowtimeTerms, ShowtimeView, Timestamp, VenueDetails,
+    GetSchedule, GetShowtimeRecord, GetTerms, HoldId, Money, Places, QueueState, ShowtimeRecord, ShowtimeSchedule,
+    ShowtimeTerms, ShowtimeView, Timestamp, VenueDetails,
 };
 
-/// A value this old is refreshed.
+/// Terms this old are refreshed.
 const REFRESH_AFTER: Duration = Duration::from_secs(10);
-/// Beyond this age, callers wait up to [`WAIT_MAX`] for the refresh.
-const STALE_AFTER: Duration = Duration::from_secs(15);
-pub(super) const WAIT_MAX: Duration = Duration::from_millis(300);
 
 /// A cached value and its read time. The initial value comes from the showtime's record.
 struct Cached<T> {
@@ -40,9 +37,8 @@ impl<T> Cached<T> {
 }
 
 pub(super) struct MutableDetails {
-    schedule: Mutex<Cached<ShowtimeSchedule>>,
+    schedule: Mutex<Arc<ShowtimeSchedule>>,
     terms: Mutex<Cached<ShowtimeTerms>>,
-    reading_schedule: SingleFlight<(), ()>,
     reading_terms: SingleFlight<(), ()>,
 }
 
@@ -54,9 +50,8 @@ impl MutableDetails {
         let city = city.to_owned();
         let venue = VenueDetails { venue, organisation, name, city, country: String::new(), time_zone: None };
         Self {
-            schedule: Cached::unread(ShowtimeSchedule { starts_at: record.starts_at, moved: None, venue }),
+            schedule: Mutex::new(Arc::new(ShowtimeSchedule { starts_at: record.starts_at, moved: None, venue })),
             terms: Cached::unread(initial_terms(record)),
-            reading_schedule: SingleFlight::default(),
             reading_terms: SingleFlight::default(),
         }
     }
@@ -79,11 +74,11 @@ pub(in crate::cache) fn initial_terms(record: &ShowtimeRecord) -> ShowtimeTerms 
 impl Showtime {
     /// The showtime's time and venue.
     pub(crate) fn schedule(&self) -> Arc<ShowtimeSchedule> {
-        Arc::clone(&self.mutable.schedule.lock().value)
+        Arc::clone(&self.mutable.schedule.lock())
     }
 
     pub(crate) fn starts_at(&self) -> Timestamp {
-        self.mutable.schedule.lock().value.starts_at
+        self.mutable.schedule.lock().starts_at
     }
 
     /// The prices and cancellation state, as of the last [status](Self::status).
@@ -91,58 +86,29 @@ impl Showtime {
         Arc::clone(&self.mutable.terms.lock().value)
     }
 
-    pub(crate) async fn refresh_schedule_if_stale(self: &Arc<Self>) {
-        let age = self.mutable.schedule.lock().age();
-        if age < REFRESH_AFTER || self.cluster.is_silent(GroupId::DIRECTORY) {
-            return;
-        }
-        let showtime = Arc::clone(self);
-        let read = || async move {
-            showtime.read_schedule(Consistency::AppliedMin(0)).await?;
-            // Only a showtime whose seats are followed learns of a corrected plan from an event.
-            if age < Duration::MAX
-                && let Some(record) =
-                    showtime.cluster.ask(GetShowtimeRecord(showtime.id()), Consistency::AppliedMin(0)).await?
-            {
-                showtime.record_seat_map_version(record.seat_map_version);
-            }
-            Ok(())
-        };
-        let pending = self.mutable.reading_schedule.start((), read);
-        if age > STALE_AFTER && tokio::time::timeout(WAIT_MAX, pending.wait()).await.is_err() {
-            // Keep the stale value, and spare other callers the wait for this attempt.
-            self.mutable.schedule.lock().read_at = Some(Instant::now());
-        }
-    }
-
     pub(crate) async fn read_schedule(&self, consistency: Consistency) -> Result<(), ServiceError> {
-        let listed = self.read_listing(consistency).await;
-        let found = match self.info.room {
-            None if self.id().is_round() => Ok(self.round_schedule()),
-            None => self.cluster.ask(GetSchedule(self.id()), consistency).await,
-            Some(_) => self.cluster.ask(GetRoomOfRun(self.id()), consistency).await.map(|room| {
-                let room = room?;
-                let venue = VenueDetails { name: room.settings.name.clone(), ..self.schedule().venue.clone() };
-                Some(Box::new(ShowtimeSchedule { starts_at: room.ends_at(), moved: None, venue }))
-            }),
-        };
-        let mut copy = self.mutable.schedule.lock();
-        copy.read_at = Some(Instant::now());
+        let listed = self.queue.read_listing(consistency).await;
+        let found = self.queue.cluster.ask(GetSchedule(self.id()), consistency).await;
+        self.queue.record_schedule_read();
+        let mut known = self.mutable.schedule.lock();
         let moved_at = |schedule: &ShowtimeSchedule| schedule.moved.as_ref().map(|moved| moved.at);
         // A replica that lags must not undo a move.
-        if let Some(schedule) = found?.filter(|schedule| moved_at(schedule) >= moved_at(&copy.value)) {
-            copy.value = schedule.into();
+        if let Some(schedule) = found?.filter(|schedule| moved_at(schedule) >= moved_at(&known)) {
+            *known = schedule.into();
         }
         listed
     }
 
-    /// Forces a schedule refresh on the next access.
-    pub(in crate::cache) fn invalidate_schedule(&self) {
-        self.mutable.schedule.lock().read_at = None;
+    /// Looks for a corrected plan. Only a showtime whose seats are followed learns of one from an event.
+    pub(in crate::cache) async fn read_seat_map_version(&self) -> Result<(), ServiceError> {
+        if let Some(record) = self.queue.cluster.ask(GetShowtimeRecord(self.id()), Consistency::AppliedMin(0)).await? {
+            self.record_seat_map_version(record.seat_map_version);
+        }
+        Ok(())
     }
 
     pub(crate) async fn read_terms(&self, consistency: Consistency) -> Result<(), ServiceError> {
-        let found = self.cluster.ask(GetTerms(self.id()), consistency).await?;
+        let found = self.queue.cluster.ask(GetTerms(self.id()), consistency).await?;
         let mut copy = self.mutable.terms.lock();
         copy.read_at = Some(Instant::now());
         let version = |it: &ShowtimeTerms| (it.earlier.len(), it.cancellation.is_some(), it.updated_at);
@@ -162,13 +128,15 @@ impl Showtime {
     }
 
     /// Refreshes the terms if this status, read at log index `index`, suggests that they changed.
-    pub(super) async fn refresh_terms_if_changed(&self, view: &ShowtimeView, index: u64) -> Result<(), ServiceError> {
+    pub(in crate::cache) async fn refresh_terms_if_changed(
+        &self,
+        view: &ShowtimeView,
+        index: u64,
+    ) -> Result<(), ServiceError> {
         let may_differ = {
             let copy = self.mutable.terms.lock();
             let known = &copy.value;
-            // A round shows the prices of its dates, and has none of its own.
-            let has_other_prices =
-                !self.id().is_round() && !view.availability.iter().map(|counts| &counts.price).eq(&known.prices);
+            let has_other_prices = !view.availability.iter().map(|counts| &counts.price).eq(&known.prices);
             let may_be_cancelled = view.state == QueueState::Closed && known.cancellation.is_none();
             let has_changed = view.updated_at > known.updated_at && (may_be_cancelled || copy.age() > REFRESH_AFTER);
             copy.read_at.is_none() || has_other_prices || has_changed

@@ -46,11 +46,11 @@ impl<T: Clone + Send + Sync + 'static> Cached<T> {
         let Entry { generation, value, fresh_until } = self.entry.lock().clone();
         let now = Instant::now();
         if let Some(value) = &value
-            && (fresh_until.is_some_and(|until| now < until) || of.cluster.is_silent(of.group()))
+            && (fresh_until.is_some_and(|until| now < until) || of.queue.cluster.is_silent(of.group()))
         {
             return Ok(Arc::clone(value));
         }
-        let found = match self.reading.join(generation, || read(of.cluster.clone(), of.id())).await {
+        let found = match self.reading.join(generation, || read(of.queue.cluster.clone(), of.id())).await {
             Ok(found) => found,
             Err(error) => return value.ok_or(error),
         };
@@ -90,7 +90,7 @@ impl Showtime {
 
     /// The same, uncached.
     pub(crate) async fn options_now(&self) -> Result<ShowtimeOptions, ServiceError> {
-        Ok(self.cluster.read(GetPricingDetails(self.id())).await?.options)
+        Ok(self.queue.cluster.read(GetPricingDetails(self.id())).await?.options)
     }
 
     /// What a place costs now. In a rush, a tier sells out faster than the status expires, so its count is read anew.
@@ -99,7 +99,8 @@ impl Showtime {
         if status.sale.prices.tiers.is_empty() {
             return Ok(status.sale.prices.clone());
         }
-        let current = self.cluster.public_status(self.id(), self.clock.now(), Consistency::Linearizable).await?;
+        let current =
+            self.queue.cluster.public_status(self.id(), self.queue.clock.now(), Consistency::Linearizable).await?;
         Ok(current.ok_or_else(no_such_showtime)?.0.sale.prices)
     }
 

@@ -2,9 +2,8 @@
 
 use crate::http::problem::Problem;
 use crate::pages::shared::pass_terms::terms_of_sale;
-use crate::pages::shared::showtime_context::{ShowtimeContext, path_of, stale_notice};
+use crate::pages::shared::showtime_context::{QueueContext, path_of, stale_notice};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
@@ -12,9 +11,9 @@ use vestibule_engine::{QueueState, TicketState, TicketView};
 use vestibule_web::views::{BallotPage, BallotState, Notice};
 
 /// Whether the visitor is in a ballot, and not choosing seats or paying.
-pub(super) fn is_shown(context: &ShowtimeContext) -> bool {
+pub(super) fn is_shown(context: &QueueContext) -> bool {
     let status = &context.status;
-    let id = context.showtime.id();
+    let id = context.queue.id();
     let is_on_sale = id.is_round() || status.tour_dates().any(|(date, _)| date.showtime == id);
     let is_shopping = context.standing.admitted_ticket().is_some();
     let is_buying = is_shopping || context.bypasses_queue || context.current_hold().is_some();
@@ -23,7 +22,7 @@ pub(super) fn is_shown(context: &ShowtimeContext) -> bool {
 
 pub(super) async fn render(
     visit: Visit,
-    context: &ShowtimeContext,
+    context: &QueueContext,
     refused: Option<Problem>,
     notice: Option<Notice>,
 ) -> Result<Response, Problem> {
@@ -33,7 +32,7 @@ pub(super) async fn render(
     let ticket = context.standing.ticket.as_ref();
     // Somebody who withdraws before the draw can enter again.
     let may_return = |ticket: &TicketView| ticket.state == TicketState::Left && ticket.place.is_none();
-    let ticket = ticket.filter(|ticket| ticket.showtime == round.round && !may_return(ticket));
+    let ticket = ticket.filter(|ticket| ticket.queue.showtime() == round.round && !may_return(ticket));
     let takes_entries = status.view.entrants == 0 && sale.opens_at.is_none_or(|at| context.now < at);
     let state = match (ticket.map(|ticket| ticket.state), round.state) {
         (Some(TicketState::Prequeue), _) => BallotState::Entered,
@@ -61,7 +60,7 @@ pub(super) async fn render(
         invited: ballot.invited,
         has_ended: round.state == QueueState::Closed,
         is_signed_in: visit.signed_in().is_some(),
-        ticket: ticket.map(|ticket| ticket_id(ticket).to_string()),
+        ticket: ticket.map(|ticket| ticket.id().to_string()),
         place: ticket.and_then(|ticket| ticket.place),
         claim_by: ticket.and_then(|ticket| ticket.claim_by).map(|at| context.moment(at)),
     };

@@ -1,6 +1,6 @@
 //! A buyer's stage in a sale, for the pages that mention the sale: the event, *My tickets*, and links from other devices.
 
-use crate::cache::{Showtime, Status};
+use crate::cache::Status;
 use crate::pages::shared::showtime_context::{path_of, pay_path_of};
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::Visit;
@@ -72,20 +72,17 @@ pub(super) enum Freshness {
 /// Reads the visitor's status in a sale. `None` also if it cannot be read in time.
 pub(super) async fn load_status(
     visit: &Visit,
-    showtime: &Showtime,
     status: &Status,
     zone: Option<&str>,
     freshness: Freshness,
 ) -> Option<BuyerStatus> {
-    let id = showtime.id();
+    let id = status.view.showtime;
     let queue = &visit.app.queue;
     let read = async {
         let caller = visit.caller_in(id).await.ok()??;
         let buyer = match freshness {
-            Freshness::Cached => {
-                queue.get_buyer_state(caller, showtime, status, visit.index_min(id.group())).await.ok()?
-            }
-            Freshness::Latest => queue.get_latest_buyer_state(caller, showtime, status).await.ok()?.0.into(),
+            Freshness::Cached => queue.get_buyer_state(caller, status, visit.index_min(id.group())).await.ok()?,
+            Freshness::Latest => queue.get_latest_buyer_state(caller, status).await.ok()?.0.into(),
         };
         status_view(&buyer, id, status, zone)
     };

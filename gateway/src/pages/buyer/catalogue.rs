@@ -251,7 +251,7 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
             && showtime.terms().cancellation.is_none()
         {
             let zone = cached_event.zone(record.venue);
-            row.buyer_status = load_status(&visit, &showtime, status, zone, Freshness::Cached).await;
+            row.buyer_status = load_status(&visit, status, zone, Freshness::Cached).await;
         }
         let is_selling = matches!(row.state, ShowtimeState::Open | ShowtimeState::Soon { .. } | ShowtimeState::Paused);
         if is_selling && status.as_ref().is_some_and(|status| status.stale_age().is_none()) {

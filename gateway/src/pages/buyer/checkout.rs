@@ -33,7 +33,7 @@ const ACCOUNT_TIMEOUT: Duration = Duration::from_millis(500);
 /// Builds the checkout page for a hold.
 pub(super) async fn checkout(
     visit: &Visit,
-    context: &ShowtimeContext,
+    context: &ShowtimeContext<'_>,
     hold: &HoldView,
     refused: Option<(&Form, &Problem)>,
 ) -> Checkout {

@@ -7,7 +7,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::{load_event, path_of};
+use crate::pages::shared::showtime_context::{load_queue_event, path_of};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::ContactMethods;
 use axum::response::Response;
@@ -16,12 +16,13 @@ use vestibule_engine::{ShowtimeId, TicketId};
 use vestibule_web::views::{ContactPage, Forms};
 
 fn path(ticket: TicketId) -> String {
-    format!("{}/contact?ticket={ticket}", path_of(ticket.showtime))
+    format!("{}/contact?ticket={ticket}", path_of(ticket.queue.showtime()))
 }
 
 /// `GET /showtimes/{id}/contact?ticket=`
 pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Result<Response, Problem> {
-    let ticket = query.parsed::<TicketId>("ticket").ok().flatten().filter(|ticket| ticket.showtime.is_same_sale(id));
+    let ticket =
+        query.parsed::<TicketId>("ticket").ok().flatten().filter(|ticket| ticket.queue.showtime().is_same_sale(id));
     let Some(ticket) = ticket.filter(|_| visit.caller.is_some()) else {
         return visit.redirect(&path_of(id), None, None);
     };
@@ -35,7 +36,7 @@ pub(crate) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Re
     let caller = visit.require_caller()?;
     let ticket = form
         .parsed::<TicketId>("ticket")
-        .filter(|ticket| ticket.showtime.is_same_sale(id))
+        .filter(|ticket| ticket.queue.showtime().is_same_sale(id))
         .ok_or_else(no_such_ticket)?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty() && !form.has("remove"));
     let methods = ContactMethods { email: typed("email"), phone: typed("phone"), push: None };
@@ -75,13 +76,13 @@ async fn render_page(
     if forms.values.is_empty() {
         forms.values.clone_from(&forms.saved);
     }
-    let showtime = app.ctx.cache.showtime_or_round(ticket.showtime).await?;
-    let cached_event = load_event(&app, &showtime).await;
+    let queue = app.ctx.cache.queue(ticket.queue).await?.require_sale()?;
+    let cached_event = load_queue_event(&app, &queue).await;
     visit.path = path(ticket);
-    visit.frame.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
+    visit.frame.channels = app.notifications.cached_relay_capabilities(queue.group()).await;
     let usual = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page =
-        ContactPage { show: visit.add_showtime(&showtime, cached_event.as_deref()), ticket: ticket.to_string(), forms };
+        ContactPage { show: visit.add_queue(&queue, cached_event.as_deref()), ticket: ticket.to_string(), forms };
     let settings = FrameSettings { notice: problem.as_ref().and_then(error_notice), ..FrameSettings::default() };
     visit.render(problem.map_or(usual, |problem| problem.status()), page, settings).await
 }

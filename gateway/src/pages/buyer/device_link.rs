@@ -7,7 +7,7 @@ use super::buyer_status::status_view;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
-use crate::pages::shared::showtime_context::{load_event, path_of};
+use crate::pages::shared::showtime_context::{load_queue_event, path_of};
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::AppState;
@@ -38,11 +38,11 @@ pub(super) async fn link(app: &AppState, grant: PlaceGrant) -> Option<PlaceLink>
 pub(crate) async fn show_link(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (id, verified, _) = verify_link(&app, &token).await?;
-    let showtime = app.ctx.cache.showtime_or_run(id).await?;
-    let cached_event = load_event(&app, &showtime).await;
-    let status = showtime.status().await?;
-    let standing = app.queue.get_buyer_state(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
-    let show = visit.add_showtime(&showtime, cached_event.as_deref());
+    let queue = app.ctx.cache.queue(id.own_queue()).await?;
+    let cached_event = load_queue_event(&app, &queue).await;
+    let status = queue.status().await?;
+    let standing = app.queue.get_buyer_state(verified.caller, &status, visit.index_min(id.group())).await?;
+    let show = visit.add_queue(&queue, cached_event.as_deref());
     let ends_at = Timestamp(verified.expires_at.saturating_mul(1_000));
     let view = PlacePage {
         status: status_view(&standing, id, &status, show.starts_at.zone.as_deref()),
@@ -94,7 +94,7 @@ async fn verify_link(app: &AppState, secret: &str) -> Result<(ShowtimeId, Verifi
     let token = match app.ctx.tokens.ring().await?.verify_place_code(secret) {
         Some((_, until)) if until <= app.ctx.clock.now() => return Err(over("the show is over")),
         Some((grant, _)) => {
-            let starts_at = app.queue.showtime_start(grant.ticket.showtime).await;
+            let starts_at = app.queue.queue_end(grant.ticket.queue).await;
             app.ctx.tokens.issue_place(PlaceGrant { starts_at, ..grant }).await?.0
         }
         None => secret.to_owned(),

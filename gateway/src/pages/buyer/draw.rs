@@ -1,16 +1,14 @@
 //! The page that explains the random draw of a showtime's queue.
 
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::drand::Chain;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::showtime_context::load_queue_event;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
-use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::convert::draw::PublicDraw;
 use vestibule_api::hex::hex;
@@ -20,15 +18,15 @@ use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, R
 /// `GET /showtimes/{id}/draw`
 pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let showtime = app.ctx.cache.showtime_or_run(id).await?;
-    let is_drawn = showtime.status().await?.view.method() == Method::Draw;
-    let draw = app.queue.get_draw(&showtime).await?;
+    let queue = app.ctx.cache.queue(id.own_queue()).await?;
+    let is_drawn = queue.status().await?.view.method() == Method::Draw;
+    let draw = app.queue.get_draw(&queue).await?;
     if !is_drawn && draw.lots_until.is_none() {
         return Err(Problem::new(Code::NoDraw, "this queue has no draw"));
     }
-    let ticket = ticket_of(&visit, &showtime).await?;
-    let cached_event = load_event(&app, &showtime).await;
-    let show = visit.add_showtime(&showtime, cached_event.as_deref());
+    let ticket = ticket_of(&visit, &queue).await?;
+    let cached_event = load_queue_event(&app, &queue).await;
+    let show = visit.add_queue(&queue, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
     let at = |at| moment(at, zone.as_deref());
     let view = DrawPage {
@@ -45,7 +43,7 @@ pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
             },
         },
         mine: ticket.map(|ticket| MyNumber {
-            ticket: ticket_id(&ticket).to_string(),
+            ticket: ticket.id().to_string(),
             number: ticket.number.0,
             place: ticket.place,
             takes_part: draw.entrants.is_some_and(|entrants| ticket.number.0 <= entrants.count),
@@ -55,12 +53,12 @@ pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
     visit.render(StatusCode::OK, view, FrameSettings::default()).await
 }
 
-async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<TicketView>, Problem> {
+async fn ticket_of(visit: &Visit, queue: &Queue) -> Result<Option<TicketView>, Problem> {
     let Some(caller) = visit.caller else { return Ok(None) };
-    let status = showtime.status().await?;
-    let index_min = visit.index_min(showtime.group());
-    let ticket = visit.app.queue.get_buyer_state(caller, showtime, &status, index_min).await?.ticket.clone();
-    Ok(ticket.filter(|ticket| ticket.showtime == status.queue()))
+    let status = queue.status().await?;
+    let index_min = visit.index_min(queue.group());
+    let ticket = visit.app.queue.get_buyer_state(caller, &status, index_min).await?.ticket.clone();
+    Ok(ticket.filter(|ticket| ticket.queue == status.queue()))
 }
 
 fn state(draw: &PublicDraw) -> DrawState {

@@ -22,7 +22,7 @@ use vestibule_web::views::{Checkout, Hold, Loss, Retake};
 const AREAS_MAX: usize = 32;
 
 /// Builds the page and reports whether its seats can be held again. `None` if the form names no existing seats.
-pub(super) async fn view(visit: &Visit, context: &ShowtimeContext, form: &Form) -> Option<(Checkout, Retake)> {
+pub(super) async fn view(visit: &Visit, context: &ShowtimeContext<'_>, form: &Form) -> Option<(Checkout, Retake)> {
     let layout = &context.showtime.layout;
     let seats = seat_ids(&form.all("seats"), layout).ok()?;
     let areas = areas(form).map(|(name, quantity)| Some((layout.map.area_id(name)?, quantity)));
@@ -97,7 +97,7 @@ fn areas(form: &Form) -> impl Iterator<Item = (&str, u32)> {
 }
 
 /// Whether the cache shows any of these seats or standing places as unavailable.
-async fn is_any_taken(app: &AppState, context: &ShowtimeContext, places: &Places) -> bool {
+async fn is_any_taken(app: &AppState, context: &ShowtimeContext<'_>, places: &Places) -> bool {
     let Ok(showtime) = app.ctx.cache.seats(context.showtime.id()).await else { return false };
     showtime.wait_for_feed(Some(Since::new(context.status.history, context.status.view.sequence))).await;
     let Some(now) = showtime.seats_view() else { return false };

@@ -1,16 +1,16 @@
 //! The queue (waiting room) page of a showtime, in all its states.
 
 use super::sale_hints::SaleHints;
-use crate::cache::{Showtime, Status};
+use crate::cache::{Queue, Status};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::position::{is_recently_closed, is_rough_count, people_ahead, queue_position};
 use crate::pages::shared::sale_terms::{current_prices, sale_terms};
-use crate::pages::shared::showtime_context::{ShowtimeContext, available_count, path_of};
+use crate::pages::shared::showtime_context::{QueueContext, available_count, path_of};
 use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{AppState, is_in_queue, ticket_id};
+use crate::services::{AppState, is_in_queue};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -42,7 +42,7 @@ pub(crate) async fn show_queue_banner(mut visit: Visit, query: Query) -> Result<
 /// Builds the queue page and returns its refresh interval in seconds.
 pub(super) async fn view(
     app: &AppState,
-    context: &ShowtimeContext,
+    context: &QueueContext,
     caller: Option<Caller>,
     hints: SaleHints,
 ) -> Result<(QueuePage, Option<u32>), Problem> {
@@ -63,41 +63,40 @@ pub(super) async fn view(
         // A called buyer may enter even if the sale is sold out, to get any seats that are released.
         (Some(ticket), _) if ticket.state == TicketState::Called => queued_state(context, ticket),
         // The list of dates says when a tour has sold out, and a new date needs no new page.
-        (Some(ticket), _) if is_in_queue(ticket) && context.showtime.id().is_round() => queued_state(context, ticket),
+        (Some(ticket), _) if is_in_queue(ticket) && context.queue.id().is_round() => queued_state(context, ticket),
         (ticket, QueueState::Open | QueueState::Paused) if context.is_sold_out() => (
             sold_out(&context.status, ticket.as_ref(), alternative_showtimes(app, context).await),
             Some(IDLE_REFRESH_SECS),
         ),
         (Some(ticket), _) if is_in_queue(ticket) => queued_state(context, ticket),
         (Some(ticket), _) if context.standing.expired_ticket().is_some() => {
-            let id = ticket_id(ticket);
+            let id = ticket.id();
             let waiting = context.status.sale.queue.waiting;
             let waiting = (!app.queue.keeps_queue_position(id).await?).then_some(waiting);
             (QueueViewState::Missed { rejoin: true, waiting, left: Some(available_count(status)) }, None)
         }
         _ => not_queued_state(context),
     };
-    let link = match caller
-        .zip(ticket)
-        .map(|(caller, ticket)| app.queue.queue_position_grant(caller, ticket, &context.showtime))
-    {
-        Some(Ok(grant)) => super::device_link::link(app, grant).await,
-        _ => None,
-    };
+    let link =
+        match caller.zip(ticket).map(|(caller, ticket)| app.queue.queue_position_grant(caller, ticket, &context.queue))
+        {
+            Some(Ok(grant)) => super::device_link::link(app, grant).await,
+            _ => None,
+        };
     let any_ticket = context.standing.ticket.as_ref();
     let has_place = |ticket: &TicketView| {
         is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping)
     };
     let place = ticket.and_then(|ticket| ticket.place);
     let joining_at = ticket.is_none().then_some(context.now);
-    let is_room = context.showtime.info.room.is_some();
+    let is_room = context.queue.room().is_some();
     let view = QueuePage {
         show: context.show.clone(),
         status: state,
         prices: current_prices(&context.status),
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
-        ticket: ticket.map(|ticket| ticket_id(ticket).to_string()),
+        ticket: ticket.map(|ticket| ticket.id().to_string()),
         draw: status.method() == Method::Draw,
         lots_until: status.sale.lots_until().map(|at| context.moment(at)),
         lots: if place.is_none() { lottery_window(context) } else { None },
@@ -125,29 +124,29 @@ fn delay(status: &Status) -> Option<Delay> {
     if pace.stalled { Some(Delay::Still) } else { pace.slow.then_some(Delay::Slow { room: pace.max_active }) }
 }
 
-fn is_only_date(context: &ShowtimeContext) -> bool {
+fn is_only_date(context: &QueueContext) -> bool {
     context.cached_event.as_ref().is_some_and(|event| {
-        !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
+        !event.on_offer().any(|other| other.showtime != context.queue.id() && other.starts_at > context.now)
     })
 }
 
-fn may_reopen(context: &ShowtimeContext) -> bool {
+fn may_reopen(context: &QueueContext) -> bool {
     is_recently_closed(&context.status, context.now) && replacement_sale_path(context).is_none()
 }
 
 /// The path of the sale that replaced this one, if any.
-pub(super) fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
+pub(super) fn replacement_sale_path(context: &QueueContext) -> Option<String> {
     let cached_event = context.cached_event.as_ref().filter(|_| context.status.view.state == QueueState::Closed)?;
     let own = cached_event
         .showtimes
         .iter()
-        .find(|it| it.showtime == context.showtime.id() && it.state == ShowtimeState::Archived)?;
+        .find(|it| it.showtime == context.queue.id() && it.state == ShowtimeState::Archived)?;
     let same = cached_event.on_offer().find(|other| (other.venue, other.starts_at) == (own.venue, own.starts_at));
     Some(same.map_or_else(|| "/".to_owned(), |new| path_of(new.showtime)))
 }
 
 /// `None` unless the public status says everything about this visitor: it does not cover missed calls or waitlist offers.
-fn live_queue(context: &ShowtimeContext) -> Option<LiveQueue> {
+fn live_queue(context: &QueueContext) -> Option<LiveQueue> {
     let status = &context.status.view;
     let ticket = context.standing.ticket.as_ref()?;
     let is_waiting = matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting)
@@ -191,14 +190,14 @@ fn positions_between(called: u64, place: u64) -> u64 {
 }
 
 /// When the queue will open. `None` if it was opened early by the organiser.
-fn opening(context: &ShowtimeContext) -> Option<Timestamp> {
+fn opening(context: &QueueContext) -> Option<Timestamp> {
     let status = &context.status.view;
     let is_ahead = matches!(status.state, QueueState::Scheduled | QueueState::Prequeue);
     status.sale.opens_at.filter(|at| is_ahead && *at > context.now)
 }
 
 /// The lottery window in the first minute of a FIFO queue, if it is still open.
-fn lottery_window(context: &ShowtimeContext) -> Option<Lots> {
+fn lottery_window(context: &QueueContext) -> Option<Lots> {
     let status = &context.status.view;
     let is_undrawn = status.state == QueueState::Prequeue && status.entrants == 0;
     let until = status.sale.lots_until().filter(|until| is_undrawn && *until > context.now)?;
@@ -206,7 +205,7 @@ fn lottery_window(context: &ShowtimeContext) -> Option<Lots> {
 }
 
 /// The page state for a visitor who has no queue ticket, or has already used it.
-fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) {
+fn not_queued_state(context: &QueueContext) -> (QueueViewState, Option<u32>) {
     let status = &context.status.view;
     let sale = &context.status.view.sale;
     let opens_at = opening(context);
@@ -235,7 +234,7 @@ fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) 
 }
 
 /// The page state for a visitor in the queue.
-fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewState, Option<u32>) {
+fn queued_state(context: &QueueContext, ticket: &TicketView) -> (QueueViewState, Option<u32>) {
     let status = &context.status.view;
     let sale = &context.status.view.sale;
     let secs = |span: Millis| span.0 / 1_000;
@@ -295,14 +294,14 @@ fn clamped(secs: u64, max: u32) -> u32 {
 }
 
 /// Other showtimes of the event that have free seats, the next one first.
-async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec<OtherShowtime> {
+async fn alternative_showtimes(app: &AppState, context: &QueueContext) -> Vec<OtherShowtime> {
     let mut others = Vec::new();
     if context.status.tour().is_some() {
         // The page lists the tour's dates anyway.
         return others;
     }
     let showtimes = context.cached_event.iter().flat_map(|cached_event| &cached_event.showtimes);
-    let later = showtimes.filter(|other| other.showtime != context.showtime.id() && other.starts_at > context.now);
+    let later = showtimes.filter(|other| other.showtime != context.queue.id() && other.starts_at > context.now);
     for other in later.take(2 * OTHERS_MAX) {
         let Ok(showtime) = app.ctx.cache.showtime(other.showtime).await else { continue };
         let Ok(status) = showtime.status().await else { continue };
@@ -325,11 +324,11 @@ async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec
 
 /// Renders the page shown while the group is unavailable. It says that the queue position is safe, and shows the last
 /// known one.
-pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
+pub(super) async fn render_unavailable(visit: Visit, queue: &Queue, show: Show) -> Result<Response, Problem> {
     // A short outage is usually an election. The schedule alone keeps a crowd from returning at once.
-    let is_short = showtime.had_status_within(SHORT_OUTAGE);
+    let is_short = queue.had_status_within(SHORT_OUTAGE);
     let retry_after = if is_short { visit.app.retry_after.next_secs() } else { visit.retry_secs() };
-    let last = visit.caller.and_then(|caller| visit.app.queue.cached_buyer_state(caller, showtime.id()));
+    let last = visit.caller.and_then(|caller| visit.app.queue.cached_buyer_state(caller, queue.id()));
     let last = last.and_then(|(standing, at)| {
         let ticket = standing.ticket.as_ref()?;
         let place = ticket.place?;

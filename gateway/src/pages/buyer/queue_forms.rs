@@ -11,7 +11,7 @@ use crate::pages::shared::join_receipt;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::path_of;
 use crate::pages::shared::visit::{Confirmation, Visit};
-use crate::services::{QueueJoinResult, WriteResult, ticket_id};
+use crate::services::{QueueJoinResult, WriteResult};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
@@ -30,7 +30,7 @@ pub(crate) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
         Ok(WriteResult { value: QueueJoinResult { ticket, joined }, mut index, replayed }) => {
             let mut path = waiting_path(&ticket, id);
             if form.has("enter") && ticket.state == TicketState::Called {
-                let ticket = ticket_id(&ticket);
+                let ticket = ticket.id();
                 // If the claim fails, the next page has a button to retry it.
                 if let Ok(done) = app.queue.claim_admission(caller, ticket, &form.key.step("claim")).await {
                     index = done.index;
@@ -98,7 +98,7 @@ pub(crate) async fn extend_session(Id(id): Id<ShowtimeId>, mut visit: Visit, for
 async fn set_admission_cookie(visit: &mut Visit, caller: Caller, ticket: TicketId, until: Timestamp) {
     let app = visit.app.clone();
     let lives_secs = until.0.saturating_sub(app.ctx.clock.now().0).div_ceil(1_000);
-    if let Ok(token) = app.ctx.tokens.issue_admission(caller, ticket.showtime, ticket.number, until).await
+    if let Ok(token) = app.ctx.tokens.issue_admission(caller, ticket.queue.showtime(), ticket.number, until).await
         && let Ok(cookie) = set_cookie(ADMISSION_COOKIE, &token, lives_secs, &app.ctx.site())
     {
         visit.add_cookie(cookie);
@@ -106,6 +106,6 @@ async fn set_admission_cookie(visit: &mut Visit, caller: Caller, ticket: TicketI
 }
 
 fn parse_ticket_id(showtime: ShowtimeId, form: &Form) -> Result<TicketId, Problem> {
-    let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime.is_same_sale(showtime));
+    let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.queue.showtime().is_same_sale(showtime));
     Ok(ticket.ok_or_else(no_such_ticket)?)
 }

@@ -144,7 +144,7 @@ fn token(room: &Room, session: &Session, address: Option<IpAddr>, now: Timestamp
     let now = unix_secs(now);
     let minutes = session.renews_at.saturating_sub(now).div_ceil(60).max(1);
     let number = session.ticket.parse::<TicketId>().map_or(TicketNumber(0), |ticket| ticket.number);
-    let queue_id = queue_id(&room.secret, TicketId { showtime: room.record.run, number });
+    let queue_id = queue_id(&room.secret, TicketId { queue: room.record.run.own_queue(), number });
     let is_extendable = room.options.renew_on_activity;
     let validity = if is_extendable && number.0 > 0 { String::new() } else { format!("~cv_{minutes}") };
     let mut token = format!("e_{id}~ts_{}~ce_{is_extendable}~q_{queue_id}{validity}~rt_queue", now + CODE_TTL_SECS);
@@ -173,7 +173,7 @@ fn queue_id(secret: &str, ticket: TicketId) -> String {
 /// The ticket of the current run that a queue id stands for.
 fn ticket_of(room: &Room, text: &str, now: Timestamp) -> Option<TicketId> {
     let number = u64::from_str_radix(text.rsplit_once('-')?.1, 16).ok().filter(|number| *number > 0)?;
-    let ticket = TicketId { showtime: room.record.run, number: TicketNumber(number) };
+    let ticket = TicketId { queue: room.record.run.own_queue(), number: TicketNumber(number) };
     let is_signed_by = |secret: &str| {
         constant_time::verify_slices_are_equal(queue_id(secret, ticket).as_bytes(), text.as_bytes()).is_ok()
     };

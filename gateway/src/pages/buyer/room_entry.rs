@@ -14,7 +14,7 @@ use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::Room;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use vestibule_engine::{RoomId, TicketId, Timestamp};
+use vestibule_engine::{RoomId, Timestamp};
 use vestibule_room_guard::{Failure, ReturnUrl, Session, State};
 use vestibule_web::views::{RoomExit, RoomExitKind};
 
@@ -132,10 +132,10 @@ async fn current_session(visit: &Visit, room: &Room) -> Result<Option<Session>, 
     let app = &visit.app;
     let run = room.record.run;
     let Some(caller) = visit.caller else { return Ok(None) };
-    let showtime = app.ctx.cache.showtime_or_run(run).await?;
+    let queue = app.ctx.cache.queue(run.own_queue()).await?;
     let state = async {
-        let status = showtime.status().await?;
-        app.queue.get_buyer_state(caller, &showtime, &status, visit.index_min(run.group())).await
+        let status = queue.status().await?;
+        app.queue.get_buyer_state(caller, &status, visit.index_min(run.group())).await
     };
     let state = match state.await {
         Ok(state) => state,
@@ -145,7 +145,7 @@ async fn current_session(visit: &Visit, room: &Room) -> Result<Option<Session>, 
     let Some(ticket) = state.admitted_ticket() else {
         return Ok(None);
     };
-    let id = TicketId { showtime: run, number: ticket.number };
+    let id = ticket.id();
     let now = app.ctx.clock.now();
     let mut until = ticket.session_expires_at.unwrap_or(now);
     // The site asks for a renewal in the last quarter of a session. It is granted in the whole second half, so that a

@@ -3,24 +3,24 @@
 use super::queue;
 use super::room_entry::exit_path_of;
 use super::sale_hints::SaleHints;
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::retry::is_transient;
-use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
+use crate::pages::shared::showtime_context::{QueueContext, path_of};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_engine::{QueueState, RoomId, ShowtimeId, TicketId, TicketState};
+use vestibule_engine::{QueueState, RoomId, ShowtimeId, TicketState, TicketView};
 
 /// Shows the queue, or sends an admitted visitor on to the site. `refused` is the error of the visitor's form.
 pub(super) async fn render(
     mut visit: Visit,
     room: RoomId,
-    run: Arc<Showtime>,
+    run: Queue,
     query: &Query,
     refused: Option<Problem>,
 ) -> Result<Response, Problem> {
@@ -51,7 +51,7 @@ pub(super) async fn render(
     }) {
         return visit.redirect(&exit, None, None);
     }
-    let show = visit.add_showtime(&run, None);
+    let show = visit.add_queue(&run, None);
     let caller = visit.caller;
     let index_min = visit.index_min(id.group());
     let loaded = async {
@@ -60,7 +60,7 @@ pub(super) async fn render(
             return Err(Problem::new(Code::Unavailable, "the queue is unavailable"));
         }
         let standing = match caller {
-            Some(caller) => app.queue.get_buyer_state(caller, &run, &status, index_min).await?,
+            Some(caller) => app.queue.get_buyer_state(caller, &status, index_min).await?,
             None => Arc::default(),
         };
         Ok((status, standing))
@@ -78,13 +78,13 @@ pub(super) async fn render(
         .as_ref()
         .filter(|it| it.state == TicketState::Called && known.is_some_and(|room| room.options.auto_admit));
     // If the claim fails, the page offers its button.
-    if let Some((caller, ticket)) = caller.zip(called.map(|it| TicketId { showtime: id, number: it.number }))
+    if let Some((caller, ticket)) = caller.zip(called.map(TicketView::id))
         && let Ok(claimed) = app.queue.claim_admission(caller, ticket, &IdempotencyKey::new(None)).await
     {
         return visit.redirect(&exit, Some((id.group(), claimed.index)), None);
     }
-    let context = ShowtimeContext {
-        showtime: run,
+    let context = QueueContext {
+        queue: run,
         status,
         cached_event: None,
         show,

@@ -17,7 +17,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::queue_banner;
 use crate::pages::shared::retry::is_transient;
 use crate::pages::shared::showtime_context::{
-    ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice,
+    QueueContext, available_count, load_queue_event, path_of, pay_path_of, stale_notice,
 };
 use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
@@ -103,15 +103,15 @@ fn render_page<'a>(
 ) -> BoxFuture<'a, Result<Response, Problem>> {
     Box::pin(async move {
         let app = Arc::clone(&visit.app);
-        let showtime = app.ctx.cache.showtime_or_run(id).await?;
-        if let Some(room) = showtime.info.room {
-            return room_queue::render(visit, room, showtime, query, refused.map(|refused| refused.problem)).await;
+        let queue = app.ctx.cache.queue(id.own_queue()).await?;
+        if let Some(room) = queue.room() {
+            return room_queue::render(visit, room, queue, query, refused.map(|refused| refused.problem)).await;
         }
         visit.current_showtime = Some(id);
-        let cached_event = load_event(&app, &showtime).await;
-        let status = showtime.status().await;
-        let show = visit.add_showtime(&showtime, cached_event.as_deref());
-        if showtime.terms().cancellation.is_some() {
+        let cached_event = load_queue_event(&app, &queue).await;
+        let status = queue.status().await;
+        let show = visit.add_queue(&queue, cached_event.as_deref());
+        if queue.is_cancelled() {
             visit.track_queue(id, false);
             visit.frame.tour = status.as_ref().ok().and_then(tour_view);
             let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
@@ -120,9 +120,7 @@ fn render_page<'a>(
         let seen = async {
             let status = status?;
             let standing = match visit.caller {
-                Some(caller) => {
-                    app.queue.get_buyer_state(caller, &showtime, &status, visit.index_min(id.group())).await?
-                }
+                Some(caller) => app.queue.get_buyer_state(caller, &status, visit.index_min(id.group())).await?,
                 None => Arc::default(),
             };
             if status.stale_age().is_some() && standing.ticket.is_some() {
@@ -135,7 +133,7 @@ fn render_page<'a>(
                 None => Vec::new(),
             };
             let mut bypasses_queue = !opened.is_empty() && available_count(&status.view) == 0;
-            if bypasses_queue {
+            if bypasses_queue && let Some(showtime) = queue.showtime() {
                 showtime.read_terms(Consistency::AppliedMin(0)).await?;
                 bypasses_queue = showtime.terms().lets_codes_pass;
             }
@@ -143,11 +141,11 @@ fn render_page<'a>(
         };
         let (status, standing, channel, opened, bypasses_queue) = match seen.await {
             Ok(seen) => seen,
-            Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
+            Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &queue, show).await,
             Err(problem) => return Err(problem),
         };
-        let context = ShowtimeContext {
-            showtime,
+        let context = QueueContext {
+            queue,
             status,
             cached_event,
             show,
@@ -177,7 +175,7 @@ fn render_page<'a>(
         }
         let keeps_place = queue_banner::keeps_place(&context.standing, &context.status, context.now);
         // In a tour, the banner follows the buyer's round, which leads to all dates.
-        let queue_id = context.standing.ticket.as_ref().map_or(id, |ticket| ticket.showtime);
+        let queue_id = context.standing.ticket.as_ref().map_or(id, |ticket| ticket.queue.showtime());
         visit.current_showtime = Some(queue_id);
         let is_ballot_page = ballot::is_shown(&context);
         visit.track_queue(queue_id, !is_ballot_page && (keeps_place || context.standing.is_in_progress()));
@@ -199,41 +197,42 @@ fn render_page<'a>(
             visit.frame.bought = bought(&context.standing);
             return ballot::render(visit, &context, refused.map(|refused| refused.problem), notice).boxed().await;
         }
-        // The holds of a round are on its dates.
-        let held = if id.is_round() { None } else { context.current_hold() };
-        if let Some(hold) = held {
-            context.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;
+        // A round has no seats: its holds are on its dates.
+        let seated = context.with_showtime();
+        let held = seated.as_ref().and(context.current_hold());
+        if let Some((seated, hold)) = seated.as_ref().zip(held) {
+            seated.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;
         }
-        let lapsed = match of_checkout {
-            Some((form, _)) if held.is_none() && visit.caller.is_some() => {
-                expired_hold::view(&visit, &context, form).await
+        let lapsed = match (&seated, of_checkout) {
+            (Some(seated), Some((form, _))) if held.is_none() && visit.caller.is_some() => {
+                expired_hold::view(&visit, seated, form).await
             }
             _ => None,
         };
         let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds() || context.offer().is_some();
-        let (view, renew_after) = match (held, lapsed) {
-            (Some(hold), _) if wants_to_pay => {
+        let (view, renew_after) = match (&seated, held, lapsed) {
+            (Some(seated), Some(hold), _) if wants_to_pay => {
                 let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
                 // A browser that has only opened an offer's link needs that link for every further request.
                 if visit.offer_code.is_none() {
                     visit.path = pay_path_of(id);
                 }
-                let mut checkout = checkout::checkout(&visit, &context, hold, typed).await;
+                let mut checkout = checkout::checkout(&visit, seated, hold, typed).await;
                 if query.parsed::<i64>("seen").ok().flatten().is_some_and(|seen| seen < checkout.hold.total.amount) {
                     checkout.choices.get_or_insert_default().refusal.get_or_insert("tier_sold_out");
                 }
                 (Step::Checkout(Box::new(checkout)), None)
             }
-            (_, Some((mut checkout, retake))) => {
+            (_, _, Some((mut checkout, retake))) => {
                 checkout.schedule = load_schedule(&visit, &context, false).await;
                 visit.frame.retake = Some(retake);
                 (Step::Checkout(Box::new(checkout)), None)
             }
-            _ if held.is_some() || context.can_choose_seats() => {
+            (Some(seated), ..) if held.is_some() || context.can_choose_seats() => {
                 let hints = SaleHints::load(&visit, &context, true).await;
-                let has_reduced_prices = visit.has_reduced_prices(&context.showtime).await;
+                let has_reduced_prices = visit.has_reduced_prices(&seated.showtime).await;
                 let form = refused.as_ref().map(|refused| refused.form);
-                let seats = seats::view(&app, &context, held, query, form, hints, has_reduced_prices).await?;
+                let seats = seats::view(&app, seated, held, query, form, hints, has_reduced_prices).await?;
                 (Step::Seats(Box::new(seats)), None)
             }
             _ => {
@@ -290,7 +289,7 @@ fn is_about_ended_step(problem: &Problem) -> bool {
 /// `checkout` is the checkout form that they submitted.
 fn no_hold_notice(
     visit: &mut Visit,
-    context: &ShowtimeContext,
+    context: &QueueContext,
     query: &Query,
     checkout: Option<&Form>,
     notice: Option<Notice>,

@@ -3,14 +3,15 @@
 use super::buyer_status::{Freshness, load_status};
 use super::orders::offline_ttl_secs;
 use super::saved_links::SavedLinks;
+use crate::cache::Queue;
 use crate::common::error::ServiceError;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::pages::shared::about::show_with_artwork;
 use crate::pages::shared::about::thumbnail;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::load_event;
-use crate::pages::shared::view_models::{money, show};
+use crate::pages::shared::showtime_context::{load_event, load_queue_event};
+use crate::pages::shared::view_models::{money, show_of_queue};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, quantity, refundable_amount};
 use crate::tokens::Caller;
@@ -131,14 +132,16 @@ pub(super) async fn list(
     // The holdings do not include waitlist entries.
     let sales = holdings.places.iter().copied().chain(saved.waitlists()).chain(visit.shared_sales());
     for id in BTreeSet::from_iter(sales) {
-        let Ok(showtime) = app.ctx.cache.showtime_or_round(id).await else { continue };
-        let cached_event = load_event(&app, &showtime).await;
-        let show =
-            Show { thumbnail: cached_event.as_deref().and_then(thumbnail), ..show(&showtime, cached_event.as_deref()) };
+        let Ok(queue) = app.ctx.cache.queue(id.own_queue()).await.and_then(Queue::require_sale) else { continue };
+        let cached_event = load_queue_event(&app, &queue).await;
+        let show = Show {
+            thumbnail: cached_event.as_deref().and_then(thumbnail),
+            ..show_of_queue(&queue, cached_event.as_deref())
+        };
         let zone = show.starts_at.zone.as_deref();
-        let status = match showtime.status().await {
-            Ok(_) if showtime.terms().cancellation.is_some() => continue,
-            Ok(status) => load_status(&visit, &showtime, &status, zone, Freshness::Latest).await,
+        let status = match queue.status().await {
+            Ok(_) if queue.is_cancelled() => continue,
+            Ok(status) => load_status(&visit, &status, zone, Freshness::Latest).await,
             Err(_) => None,
         };
         // An order has its own card.

@@ -3,12 +3,11 @@
 use crate::cache::{Showtime, Status};
 use crate::http::problem::Problem;
 use crate::pages::shared::pass_terms::terms_of_sale;
-use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
+use crate::pages::shared::showtime_context::{QueueContext, path_of};
 use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::tour::tour_zone;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
@@ -26,22 +25,22 @@ fn distant_end(ticket: &TicketView, status: &Status, now: Timestamp) -> Option<M
 
 /// The page on which the owner of a ticket waits. `from` is the showtime through which they came.
 pub(super) fn waiting_path(ticket: &TicketView, from: ShowtimeId) -> String {
-    let path = path_of(ticket.showtime);
-    if ticket.showtime == from { path } else { format!("{path}?date={from}") }
+    let path = path_of(ticket.queue.showtime());
+    if ticket.queue.showtime() == from { path } else { format!("{path}?date={from}") }
 }
 
 /// The visitor's ticket, if they are in their turn on the page of a round.
-pub(super) fn turn_in_round(context: &ShowtimeContext) -> Option<&TicketView> {
+pub(super) fn turn_in_round(context: &QueueContext) -> Option<&TicketView> {
     let status = &context.status;
     let has_turns = status.has_live_turns();
     let ticket = context.standing.admitted_ticket()?;
-    (context.showtime.id().is_round() && has_turns).then_some(ticket)
+    (context.queue.id().is_round() && has_turns).then_some(ticket)
 }
 
 /// The page that a visitor needs instead of this one, if any.
-pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
+pub(super) fn redirect_path(context: &QueueContext) -> Option<String> {
     let tour = context.status.tour()?;
-    let id = context.showtime.id();
+    let id = context.queue.id();
     if !id.is_round() {
         let waits = context.status.view.state != QueueState::Closed
             && context.current_hold().is_none()
@@ -72,22 +71,22 @@ pub(super) async fn remaining_turn(visit: &mut Visit, date: &Arc<Showtime>) -> O
     date.id().tour()?;
     let status = date.status().await.ok()?;
     let index_min = visit.index_min(date.group());
-    let buyer = visit.app.queue.get_buyer_state(caller, date, &status, index_min).await.ok()?;
+    let buyer = visit.app.queue.get_buyer_state(caller, &status, index_min).await.ok()?;
     let ticket = buyer.admitted_ticket()?;
     let turn = RemainingTurn {
-        round: ticket.showtime.to_string(),
+        round: ticket.queue.to_string(),
         left: ticket.session_expires_at.map_or(0, |at| secs_until(at, visit.app.ctx.clock.now())),
         until: distant_end(ticket, &status, visit.app.ctx.clock.now()),
         allowance: tour_allowance(&status, &buyer),
     };
     // This replaces the banner.
-    visit.current_showtime = Some(ticket.showtime);
+    visit.current_showtime = Some(ticket.queue.showtime());
     Some(turn)
 }
 
 pub(super) async fn choose_date(
     visit: Visit,
-    context: &ShowtimeContext,
+    context: &QueueContext,
     ticket: &TicketView,
     notice: Option<Notice>,
 ) -> Result<Response, Problem> {
@@ -95,7 +94,7 @@ pub(super) async fn choose_date(
     let view = ChooseDate {
         show: context.show.clone(),
         pass_terms: terms_of_sale(&context.status),
-        ticket: ticket_id(ticket).to_string(),
+        ticket: ticket.id().to_string(),
         session_left: ticket.session_expires_at.map(|at| secs_until(at, context.now)),
         until: distant_end(ticket, &context.status, context.now),
         allowance: tour_allowance(&context.status, &context.standing),

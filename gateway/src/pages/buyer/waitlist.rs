@@ -125,7 +125,7 @@ async fn render_page(
         return visit.redirect(&path_of(id), None, None);
     }
     let (buyer, index) = match visit.caller {
-        Some(caller) => with_retry(|| app.queue.get_latest_buyer_state(caller, &showtime, &status)).await?,
+        Some(caller) => with_retry(|| app.queue.get_latest_buyer_state(caller, &status)).await?,
         None => Default::default(),
     };
     if let BuyerStage::Offered(_) = buyer.stage(&status) {

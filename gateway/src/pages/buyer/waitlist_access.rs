@@ -56,8 +56,8 @@ impl Visit {
             return Ok(());
         }
         // A place token names a queue ticket, but only the ticket's showtime is used.
-        let ticket = TicketId { showtime: link.showtime, number: TicketNumber(0) };
-        let starts_at = app.queue.showtime_start(link.showtime).await;
+        let ticket = TicketId { queue: link.showtime.own_queue(), number: TicketNumber(0) };
+        let starts_at = app.queue.queue_end(link.showtime.own_queue()).await;
         let (token, expires_at) =
             app.ctx.tokens.issue_place(PlaceGrant { owner, ticket, position: 0, starts_at }).await?;
         self.add_cookie(place_cookie(&app, link.showtime, &token, expires_at.0 / 1_000)?);

@@ -6,7 +6,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::order_number;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::shared::about::show_with_changes;
+use crate::pages::shared::about::queue_with_changes;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
@@ -39,7 +39,7 @@ fn path_of(id: ShowtimeId) -> String {
 
 /// `GET /organiser/showtimes/{id}/access-codes`
 pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, query: Query) -> PageResult {
-    let queue = with_retry(|| visit.app.queue.queue_of(id)).await?;
+    let queue = with_retry(|| visit.app.queue.queue_of(id)).await?.showtime();
     if queue != id {
         return visit.redirect_to(&path_of(queue));
     }
@@ -154,7 +154,7 @@ async fn render(
     found: Option<CodeUse>,
 ) -> PageResult {
     let app = visit.app.clone();
-    let (showtime, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
+    let (queue, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
     let view = with_retry(|| app.sales.get_settings(caller, id)).await?;
     let fields = shared_code_fields(&view.settings);
     visit.mark_seen(&fields);
@@ -167,7 +167,7 @@ async fn render(
     visit.path = path_of(id);
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = AccessCodesPage {
-        show: show_with_changes(&showtime, Some(&event)),
+        show: queue_with_changes(&queue, Some(&event)),
         path: path_of(id),
         forms,
         needs_code: view.settings.admits == SaleAudience::Invited,

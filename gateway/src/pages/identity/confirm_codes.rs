@@ -2,7 +2,7 @@
 
 use super::shared::PageResult;
 use crate::common::list_lines::list_lines;
-use crate::pages::shared::about::show_with_changes;
+use crate::pages::shared::about::queue_with_changes;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::list_lines_view;
 use crate::pages::shared::visit::{FrameSettings, Visit};
@@ -21,9 +21,9 @@ pub(super) async fn render(
     is_for_all_dates: bool,
 ) -> PageResult {
     let app = visit.app.clone();
-    let (showtime, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
+    let (queue, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
     let view = ConfirmCodes {
-        show: show_with_changes(&showtime, Some(&event)),
+        show: queue_with_changes(&queue, Some(&event)),
         codes: list.codes.clone(),
         lines: list_lines_view(&list_lines(&list.lines)),
         unusual: list.unusual.as_ref().map(|code| UnusualCode { line: code.line, text: code.text.clone() }),

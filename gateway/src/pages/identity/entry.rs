@@ -10,7 +10,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{AccessCodesThrottled, Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::buyer::queue_forms;
-use crate::pages::shared::about::show_with_changes;
+use crate::pages::shared::about::queue_with_changes;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::entry_requirements::{
     describe_admits, entry_path_of, format_admits, parse_admits, requirements_view,
@@ -19,7 +19,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::sale_terms;
-use crate::pages::shared::showtime_context::{load_event, path_of};
+use crate::pages::shared::showtime_context::{load_queue_event, path_of};
 use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::moment;
@@ -45,7 +45,7 @@ struct NewCodeReport {
 
 /// `GET /organiser/showtimes/{id}/entry`
 pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, query: Query) -> PageResult {
-    let queue = with_retry(|| visit.app.queue.queue_of(id)).await?;
+    let queue = with_retry(|| visit.app.queue.queue_of(id)).await?.showtime();
     if queue != id {
         return visit.redirect_to(&format!("/organiser{}", entry_path_of(queue)));
     }
@@ -179,7 +179,7 @@ async fn render_gate(
     NewCodeReport { made, imported_count }: NewCodeReport,
 ) -> PageResult {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
+    let (queue, cached_event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
     let view = with_retry(|| app.sales.get_settings(caller, id)).await?;
     let fields = gate_fields(&visit, &view.settings);
     visit.mark_seen(&fields);
@@ -188,7 +188,7 @@ async fn render_gate(
     }
     let used = with_retry(|| app.queue.get_gate(id, true)).await?.codes_used;
     visit.path = format!("/organiser{}", entry_path_of(id));
-    let show = show_with_changes(&showtime, Some(&cached_event));
+    let show = queue_with_changes(&queue, Some(&cached_event));
     let providers = providers(&app);
     visit
         .render_identity_page(
@@ -208,8 +208,8 @@ async fn render_gate(
 
 /// The sale that has replaced this one. Only a closed sale is looked up, so that a presale's crowd costs no queries.
 async fn replacement_of(app: &AppState, id: ShowtimeId) -> Result<Option<ShowtimeId>, Problem> {
-    let showtime = with_retry(|| app.ctx.cache.showtime_or_round(id)).await?;
-    if !showtime.status().await.is_ok_and(|status| status.view.state == QueueState::Closed) {
+    let queue = with_retry(|| app.ctx.cache.queue(id.own_queue())).await?.require_sale()?;
+    if !queue.status().await.is_ok_and(|status| status.view.state == QueueState::Closed) {
         return Ok(None);
     }
     Ok(Some(with_retry(|| app.inventory.sale_for_code(id)).await?).filter(|sale| *sale != id))
@@ -261,15 +261,8 @@ pub(crate) async fn pass_gate(
             return render_entry(id, visit, form_with_error(&form, &["invitation"], to_field_error(problem)?)).await;
         }
     }
-    if app
-        .ctx
-        .cache
-        .showtime_or_round(id)
-        .await?
-        .status()
-        .await
-        .is_ok_and(|status| status.view.state == QueueState::Scheduled)
-    {
+    let queue = app.ctx.cache.queue(id.own_queue()).await?.require_sale()?;
+    if queue.status().await.is_ok_and(|status| status.view.state == QueueState::Scheduled) {
         let next = if has_code { format!("{}?accepted=1", entry_path_of(id)) } else { path_of(id) };
         return visit.redirect_to(&next);
     }
@@ -307,7 +300,7 @@ async fn missing_requirement(
 async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> PageResult {
     let app = visit.app.clone();
     let here = visit.path.clone();
-    let showtime = app.ctx.cache.showtime_or_round(id).await?;
+    let queue = app.ctx.cache.queue(id.own_queue()).await?.require_sale()?;
     let mut gate = with_retry(|| app.queue.get_gate(id, false)).await?.gate;
     if gate == Gate::default() {
         // Bypass the cache, so that a stale entry cannot redirect a visitor back to the page that just refused them.
@@ -316,8 +309,8 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     if gate == Gate::default() {
         return visit.redirect_to(&path_of(id));
     }
-    let cached_event = load_event(&app, &showtime).await;
-    let lacks = missing_requirement(&visit, &gate, showtime.info.organisation).await?;
+    let cached_event = load_queue_event(&app, &queue).await;
+    let lacks = missing_requirement(&visit, &gate, queue.organisation()).await?;
     if let SaleAudience::Provider(name) = &gate.admits {
         forms.values.insert("url".to_owned(), with_next_param(&format!("/account/with/{name}"), &here));
     }
@@ -327,10 +320,10 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
         false => None,
     };
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let show = visit.add_showtime(&showtime, cached_event.as_deref());
+    let show = visit.add_queue(&queue, cached_event.as_deref());
     let mut terms = None;
     // Without the status, the form still works, but does not follow the sale.
-    if let Ok(status) = showtime.status().await {
+    if let Ok(status) = queue.status().await {
         terms = Some(Box::new(sale_terms(&status, Some(app.ctx.clock.now()), |at| {
             moment(at, show.starts_at.zone.as_deref())
         })));

@@ -3,7 +3,7 @@
 use super::cancelled::path_of;
 use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::{format_amount, parse_amount};
-use super::run_page::dearer_types;
+use super::settings_page::dearer_types;
 use super::timetable::timetable_rows;
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::extract::{Id, Query};
@@ -92,7 +92,7 @@ pub(crate) async fn reschedule(
         let now = app.ctx.clock.now();
         let may_have_scans = showtime.starts_at() < now + DOORS_OPEN_MAX
             || app.check_in.get_arrivals(caller, id).await.is_ok_and(|it| it.arrived > 0);
-        let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Start(starts_at))).await?;
+        let preview = with_retry(|| app.timetables.preview_edit(caller, id, Edit::Start(starts_at))).await?;
         let zone = cached_event.zone(showtime.info.venue);
         let pending = PendingChange {
             new_start: Some(moment(starts_at, zone)),

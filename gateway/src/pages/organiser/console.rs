@@ -14,15 +14,14 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_schedule::sale_schedule;
-use crate::pages::shared::showtime_context::load_event;
-use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::showtime_context::load_queue_event;
+use crate::pages::shared::view_models::{moment, show_of_queue};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::QueueControl;
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::FutureExt;
 use http::StatusCode;
-use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_api::bodies::sale::AdmissionInput;
@@ -116,20 +115,23 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
-    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
-    if let Some(path) = super::cancelled::redirect_path(&showtime).await {
+    let (_, queue) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
+    let showtime = queue.showtime();
+    if let Some(showtime) = showtime
+        && let Some(path) = super::cancelled::redirect_path(showtime).await
+    {
         return visit.redirect(&path, None, None);
     }
-    let cached_event = load_event(&app, &showtime).await;
+    let cached_event = load_queue_event(&app, &queue).await;
     // Read from the leader: organisers who control a sale need current statistics.
     if id.is_round() {
         // If this fails, a date that was just added or moved appears a little later.
-        let _ = showtime.read_schedule(Consistency::AppliedMin(0)).await;
+        let _ = queue.read_schedule(Consistency::AppliedMin(0)).await;
     }
-    let status = with_retry(|| showtime.status_now()).await?;
-    let mut figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;
+    let status = with_retry(|| queue.status_now()).await?;
+    let mut figures = with_retry(|| sale_stats(&app, caller, &queue, cached_event.as_deref(), &status)).await?;
     let mut tour_dates = None;
-    let mut sales = vec![Arc::clone(&showtime)];
+    let mut sales = Vec::from_iter(showtime.cloned());
     if id.is_round() {
         let (stats, dates) =
             with_retry(|| tour_stats::load(&app, caller, cached_event.as_deref(), &status).boxed()).await?;
@@ -139,11 +141,11 @@ async fn render_page(
     }
     // If this fails, only the curve of admissions is missing.
     let calls = app.back_office.get_queue_call_history(id).await.ok().flatten();
-    let show = show(&showtime, cached_event.as_deref());
+    let show = show_of_queue(&queue, cached_event.as_deref());
     let zone = show.starts_at.zone.as_deref();
     // If this fails, the page omits the chart but keeps its statistics and controls.
     let course = build_sales_chart(&app, &sales, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
-    let venue = (showtime.layout.index.seat_count() > 0).then(|| showtime.info.venue.to_string());
+    let venue = showtime.filter(|it| it.layout.index.seat_count() > 0).map(|it| it.info.venue.to_string());
     let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.ctx.clock.now()));
     let saved = with_retry(|| app.ctx.read_settings(id)).await?.settings;
     let rejected = form.map(|form| RejectedForm { form, errors: FieldErrors::new() });
@@ -151,8 +153,8 @@ async fn render_page(
     let [rate, inside, message] = ["rate", "inside", "text"].map(|name| values.remove(name).unwrap_or_default());
     let successor = app.sales.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
     let mut schedule = None;
-    if !id.is_round() && showtime.info.room.is_none() {
-        schedule = sale_schedule(&app, &showtime, cached_event.as_deref()).boxed().await;
+    if let Some(showtime) = showtime {
+        schedule = sale_schedule(&app, showtime, cached_event.as_deref()).boxed().await;
     }
     // If this fails, only the warning is missing.
     let late = app.notifications.are_turn_messages_late(id.group(), status.view.sale.admission.claim_ttl).await;
@@ -178,16 +180,16 @@ async fn render_page(
         successor: successor.map(|successor| successor.to_string()),
         are_turn_messages_late: late.unwrap_or(false),
         is_message_rejected,
-        behind_stage: section_behind_stage(&showtime, cached_event.as_deref()),
+        behind_stage: showtime.and_then(|showtime| section_behind_stage(showtime, cached_event.as_deref())),
         areas: areas.into_iter().map(super::seats::area_places).collect(),
-        readiness: dashboard_readiness(&app, &showtime).boxed().await,
+        readiness: dashboard_readiness(&app, &queue).boxed().await,
         schedule,
     };
-    visit.frame.room = showtime.info.room.map(|room| room.to_string());
+    visit.frame.room = queue.room().map(|room| room.to_string());
     visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
     let settings = FrameSettings {
-        heading: app.ctx.organisation_name(showtime.info.organisation).await,
+        heading: app.ctx.organisation_name(queue.organisation()).await,
         notice: if is_message_rejected { None } else { refused.as_ref().and_then(error_notice) },
         ..FrameSettings::default()
     };
@@ -255,8 +257,8 @@ pub(crate) async fn control_queue(
         QueueAction::Close => QueueControl::Close,
         QueueAction::Wait => QueueControl::Wait,
     };
-    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
-    let before = with_retry(|| showtime.status_now()).await?.view.state;
+    let (_, queue) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
+    let before = with_retry(|| queue.status_now()).await?.view.state;
     if !is_action_current(&form, given, before) {
         // Another user has closed or opened the sale, so this action was meant for a different state.
         visit.frame.conflicts = Some(Vec::new());
@@ -286,7 +288,7 @@ pub(crate) async fn set_admission_rate(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
+    let (_, queue) = with_retry(|| app.ctx.get_own_queue(caller, id)).await?;
     let before = with_retry(|| app.ctx.read_settings(id)).await?.settings;
     let merged = visit.merge(&form, &fields(&before));
     if visit.has_conflicts() {
@@ -296,7 +298,7 @@ pub(crate) async fn set_admission_rate(
     let edited = |name| FormReader::new(&merged).edited_text(name).map(|text| text.parse::<u32>().unwrap_or(0));
     let rate_per_minute = edited("rate");
     let max_active = edited("inside");
-    let written = match showtime.info.room {
+    let written = match queue.room() {
         // The room keeps the limits for its next runs.
         Some(room) if rate_per_minute.or(max_active).is_some() => {
             let input = RoomInput {

@@ -2,7 +2,7 @@
 
 use super::form_state::RejectedForm;
 use super::row_list::{Row, RowList, parse_time};
-use super::run_page::{price_bands, render_run_page};
+use super::settings_page::{price_bands, render_settings_page};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -135,5 +135,5 @@ async fn render(
         saved,
         rows: days.max(filled).max(saved + 1).min(ENTRY_WINDOWS_MAX),
     };
-    render_run_page(visit, &showtime, &event, forms, build).await
+    render_settings_page(visit, &showtime, &event, forms, build).await
 }

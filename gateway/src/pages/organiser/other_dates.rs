@@ -1,7 +1,7 @@
 //! The preview from which staff apply a performance's settings to other dates.
 
 use super::jobs;
-use super::run_page::{form_values, render_run_page};
+use super::settings_page::{form_values, render_settings_page};
 use crate::cache::Layout;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -61,7 +61,7 @@ pub(crate) async fn save(
         deadline: jobs::deadline(),
     };
     let done = format!("/organiser/showtimes/{id}/dates?done=dates");
-    let error = match with_retry(|| visit.app.runs.apply_to_dates(caller, id, &request)).await {
+    let error = match with_retry(|| visit.app.other_dates.apply_to_dates(caller, id, &request)).await {
         Ok(_) if is_empty => "dates-none",
         Ok(CopyResult::Finished(left)) if !left.is_empty() && !is_for_all_dates => "dates-left",
         Ok(_) => return visit.redirect(&done, None, None),
@@ -100,7 +100,7 @@ async fn render(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    let status = with_retry(|| app.runs.get_copy_status(caller, id)).await?;
+    let status = with_retry(|| app.other_dates.get_copy_status(caller, id)).await?;
     let mut others: Vec<_> = event.other_dates(id, app.ctx.clock.now()).collect();
     let total = others.len();
     let shows_omitted = query.text("omitted").is_some() && status.omitted.count() > 0;
@@ -115,7 +115,7 @@ async fn render(
     let previewed: Vec<_> = listed.items.iter().map(|it| it.showtime).collect();
     let starts: BTreeMap<_, _> =
         listed.items.iter().map(|it| (it.showtime, moment(it.starts_at, event.zone(it.venue)))).collect();
-    let mut settings = with_retry(|| app.runs.list_differences(caller, id, &previewed)).await?;
+    let mut settings = with_retry(|| app.other_dates.list_differences(caller, id, &previewed)).await?;
     let mut previews = Vec::new();
     let mut differing = BTreeSet::new();
     settings.sort_by_key(|it| !chosen.contains(&it.name));
@@ -156,5 +156,5 @@ async fn render(
         shows_omitted,
         pager: listed.pager,
     };
-    render_run_page(visit, &showtime, &event, forms, build).await
+    render_settings_page(visit, &showtime, &event, forms, build).await
 }

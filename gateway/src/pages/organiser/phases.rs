@@ -5,7 +5,7 @@ use super::form_state::RejectedForm;
 use super::planner::prices::{format_amount, parse_amount};
 use super::pricing_forms::{positive, text_of};
 use super::row_list::{Row, RowList, parse_time};
-use super::run_page::{price_bands, render_run_page};
+use super::settings_page::{price_bands, render_settings_page};
 use super::timetable::{Question, ask_before_saving};
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::idempotency::IdempotencyKey;
@@ -61,7 +61,7 @@ pub(crate) async fn save(
             Err(errors) => return render(id, caller, visit, rejected(errors), None).await,
         };
         if !form.has("sure") {
-            let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Phases(&phases))).await?;
+            let preview = with_retry(|| app.timetables.preview_edit(caller, id, Edit::Phases(&phases))).await?;
             let changes = price_changes(&view.availability, &view.settings.phases, &phases).into_iter();
             let large = changes.filter(|it| is_large_change(it.before, it.after));
             let prices: Vec<_> =
@@ -220,5 +220,5 @@ async fn render(
             .map(|it| ProviderOption { name: it.name.clone(), label: it.label.clone() })
             .collect(),
     };
-    render_run_page(visit, &showtime, &event, forms, build).await
+    render_settings_page(visit, &showtime, &event, forms, build).await
 }

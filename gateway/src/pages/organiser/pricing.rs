@@ -4,7 +4,7 @@
 use super::cancelled;
 use super::form_state::{RejectedForm, form_state};
 use super::pricing_forms::{audience_name, code_fields, parse_code, parse_type, tax_fields, type_fields};
-use super::run_page::{dearer_types, price_bands};
+use super::settings_page::{dearer_types, price_bands};
 use super::timetable::{Question, ask_before_saving};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
@@ -109,7 +109,7 @@ pub(crate) async fn save_type(
     };
     if spec.until.is_some() && !form.has("sure") {
         let index = edited.map(|(index, _)| index);
-        match with_retry(|| app.runs.preview_edit(caller, id, Edit::Type(index, &spec))).await {
+        match with_retry(|| app.timetables.preview_edit(caller, id, Edit::Type(index, &spec))).await {
             Ok(preview) if preview.has_conflicts() => {
                 let question = Question { path: "pricing/type", preview, prices: Vec::new() };
                 return ask_before_saving(id, caller, visit, &form, question).await;

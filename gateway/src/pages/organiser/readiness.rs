@@ -1,21 +1,20 @@
 //! The readiness check on the review step, the dashboard and the list of events, and the form that completes an
 //! overdue draw.
 
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::common::error::ServiceError;
 use crate::drand::{Chain, bytes_of_hex};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::showtime_context::load_queue_event;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, Misfit, QueueControl, Risk, Slot, Warning};
 use crate::tokens::Caller;
 use axum::response::Response;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 use vestibule_engine::{BeaconPlan, ShowtimeId};
 use vestibule_web::views::{Readiness, RowReadiness, RowWarning, WarningDate, WarningMessage, WarningView};
 
@@ -35,22 +34,22 @@ pub(super) async fn readiness_view(app: &AppState, checked: Result<Vec<Warning>,
 }
 
 /// The warnings of a date or a round, and of the event's other upcoming dates. `None` if all are ready.
-pub(super) async fn dashboard_readiness(app: &AppState, showtime: &Arc<Showtime>) -> Option<Readiness> {
-    let checked = match app.readiness.check_event(showtime).await {
+pub(super) async fn dashboard_readiness(app: &AppState, queue: &Queue) -> Option<Readiness> {
+    let checked = match app.readiness.check_event(queue).await {
         Ok(checked) => checked,
         Err(error) => return readiness_view(app, Err(error)).await,
     };
     let mut readiness = Readiness { unchecked_count: checked.unchecked.len(), ..Readiness::default() };
     let mut by_date = BTreeMap::from_iter(checked.others);
     for warning in checked.own {
-        if warning.showtime == showtime.id() || warning.showtime.is_round() {
+        if warning.showtime == queue.id() || warning.showtime.is_round() {
             add_own(app, &mut readiness, &warning).await;
         } else {
             by_date.entry(warning.showtime).or_default().push(warning);
         }
     }
-    if let Some(event) = load_event(app, showtime).await {
-        readiness.dates_path = Some(format!("/organiser?event={}", showtime.info.event));
+    if let Some(event) = load_queue_event(app, queue).await {
+        readiness.dates_path = Some(format!("/organiser?event={}", event.event.event));
         let mut dates: Vec<_> =
             event.showtimes.iter().filter_map(|it| Some((it, by_date.remove(&it.showtime)?))).collect();
         dates.sort_by_key(|(date, _)| date.starts_at);
@@ -158,7 +157,7 @@ fn message_of(risk: &Risk) -> WarningMessage {
 }
 
 async fn beacon_of(app: &AppState, id: ShowtimeId) -> Result<BeaconPlan, ServiceError> {
-    let status = app.ctx.cache.showtime_or_round(id).await?.status().await?;
+    let status = app.ctx.cache.queue(id.own_queue()).await?.require_sale()?.status().await?;
     status.view.sale.beacon.clone().ok_or_else(|| ServiceError::WrongBeacon("the draw needs none".to_owned()))
 }
 

@@ -15,7 +15,7 @@ use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::tour::{is_ahead, tour_zone};
-use crate::pages::shared::view_models::show;
+use crate::pages::shared::view_models::show_of_queue;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{AppState, BALLOT_TURN_DEFAULT, RoundPlan, SaleChange};
 use crate::tokens::Caller;
@@ -187,7 +187,7 @@ async fn try_add_round(app: &AppState, caller: Caller, tour: TourId, form: &Form
     reader.required_text("opens-new");
     let mut change = read_times(&mut reader, "new", &zone, &Sale::default(), app.ctx.clock.now());
     if change.settings.method != Some(Method::Draw) {
-        change.round = Some(None);
+        change.beacon_round = Some(None);
     }
     let admits = reader.required("admits-new", "choice", parse_admits).unwrap_or_default();
     reader.finish(()).map_err(Rejection::Fields)?;
@@ -213,7 +213,7 @@ async fn try_add_ballot(app: &AppState, caller: Caller, tour: TourId, form: &For
     let default_end = last_start.filter(|at| Some(*at) > change.settings.opens_at.flatten());
     change.settings.closes_at = Some(change.settings.closes_at.flatten().or(default_end));
     if !form.has("public-ballot") {
-        change.round = Some(None);
+        change.beacon_round = Some(None);
     }
     let round =
         RoundPlan::ballot(name.unwrap_or_default(), change, turn).map_err(|it| Rejection::Refused(it.into()))?;
@@ -245,7 +245,8 @@ async fn try_save_round(
     let key = IdempotencyKey::new(None);
     if settings != SalePatch::default() || beacon.is_some() {
         let save = || async {
-            let change = SaleChange { settings: settings.clone(), round: beacon.clone(), ..SaleChange::default() };
+            let change =
+                SaleChange { settings: settings.clone(), beacon_round: beacon.clone(), ..SaleChange::default() };
             let patch = app.tours.round_sale_patch(caller, id, change, &view.settings).await?;
             app.sales.patch_settings(caller, id, &key, patch.unless_changed_since(&view.settings)).await
         };
@@ -386,7 +387,7 @@ async fn render(
     }
     visit.path = path_of(tour);
     let view = RoundsPage {
-        show: show(&first_round, Some(&event)),
+        show: show_of_queue(&first_round, Some(&event)),
         path: path_of(tour),
         forms,
         zone: tour_zone(&status).unwrap_or("UTC").to_owned(),

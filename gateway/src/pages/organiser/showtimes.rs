@@ -166,7 +166,7 @@ async fn load_date(
     let showtime = app.ctx.cache.showtime(id).await.ok()?;
     let figures = match showtime.status().await {
         Ok(status) if caller.require_scope(Scope::Reports).is_ok() => {
-            sale_stats(app, caller, &showtime, Some(event), &status).await.ok()
+            sale_stats(app, caller, &showtime.queue(), Some(event), &status).await.ok()
         }
         _ => None,
     };

@@ -1,12 +1,11 @@
 //! Sales statistics for the live dashboard and the showtime list.
 
-use crate::cache::{CachedEvent, Showtime, Status};
+use crate::cache::{CachedEvent, Queue, Status};
 use crate::http::problem::Problem;
 use crate::pages::shared::showtime_context::is_sold_out;
-use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::view_models::{moment, money, show_of_queue};
 use crate::services::{Amounts, AppState};
 use crate::tokens::Caller;
-use std::sync::Arc;
 use vestibule_engine::{Method, OrderState, QueueState};
 use vestibule_web::views::{Outstanding, QueueStatsView, SaleState, SaleStatsView};
 
@@ -20,11 +19,11 @@ pub(super) fn outstanding(amounts: &Amounts) -> Outstanding {
 pub(super) async fn sale_stats(
     app: &AppState,
     caller: Caller,
-    showtime: &Arc<Showtime>,
+    queue: &Queue,
     cached_event: Option<&CachedEvent>,
     status: &Status,
 ) -> Result<SaleStatsView, Problem> {
-    let (report, amounts) = app.back_office.get_showtime_totals(caller, showtime.id()).await?;
+    let (report, amounts) = app.back_office.get_showtime_totals(caller, queue.id()).await?;
     let view = &status.view;
     let sum = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u64 {
         report.categories.iter().map(|category| u64::from(of(category))).sum()
@@ -40,19 +39,18 @@ pub(super) async fn sale_stats(
         QueueState::Paused => SaleState::Paused,
         QueueState::Open => SaleState::Selling,
     };
-    let queue = &report.queue;
     let admission = &view.sale.admission;
     let line = matches!(view.sale.method, Method::Draw | Method::Fifo).then(|| QueueStatsView {
         // Tickets that were given up before their turn may still be counted as waiting.
-        waiting: view.joined.saturating_sub(view.cursor.max(queue.left)),
-        left: queue.left,
+        waiting: view.joined.saturating_sub(view.cursor.max(report.queue.left)),
+        left: report.queue.left,
         rate_max: admission.rate_per_minute,
         inside: view.active,
         inside_max: admission.active_max,
     });
     Ok(SaleStatsView {
         state,
-        opens_at: view.sale.opens_at.map(|at| moment(at, show(showtime, cached_event).starts_at.zone.as_deref())),
+        opens_at: view.sale.opens_at.map(|at| moment(at, show_of_queue(queue, cached_event).starts_at.zone.as_deref())),
         sold,
         held,
         blocked,

@@ -165,7 +165,7 @@ pub(crate) async fn change(
         && (times.opens_at.is_some() || times.closes_at.is_some())
         && times.apply(&before.sale()).validate().is_ok()
     {
-        let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Sale(&times))).await?;
+        let preview = with_retry(|| app.timetables.preview_edit(caller, id, Edit::Sale(&times))).await?;
         if preview.has_conflicts() || preview.moves_phases() {
             let question = Question { path: "sale", preview, prices: Vec::new() };
             return ask_before_saving(id, caller, visit, &form, question).await;

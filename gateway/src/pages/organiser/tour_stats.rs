@@ -53,7 +53,7 @@ async fn load_date(
 ) -> Result<(DateStats, Arc<Showtime>), Problem> {
     let showtime = app.ctx.cache.showtime(id).await?;
     let status = showtime.status().await?;
-    let figures = sale_stats(app, caller, &showtime, event, &status).await?;
+    let figures = sale_stats(app, caller, &showtime.queue(), event, &status).await?;
     let options = showtime.options().await?;
     let now = app.ctx.clock.now();
     let stock = |tier: &Tier| Some(TierStock { name: tier.name.clone(), left: options.tickets_left(tier.id, now)? });

@@ -131,7 +131,7 @@ async fn store(
         return Ok(reader.into_errors());
     }
     if let Some((former, amend)) = app.catalogue.check_zone_correction(caller, id, change.clone()).await? {
-        app.runs.correct_time_zone(caller.organiser()?.organisation()?, former, amend).await?;
+        app.timetables.correct_time_zone(caller.organiser()?.organisation()?, former, amend).await?;
     } else {
         app.catalogue.update_venue(caller, id, &form.key.step(&format!("{digest}/{attempt}")), change).await?;
     }

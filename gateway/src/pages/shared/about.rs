@@ -2,20 +2,20 @@
 
 use super::view_models::moment;
 use super::visit::Visit;
-use crate::cache::{CachedEvent, PictureName, Showtime};
+use crate::cache::{CachedEvent, PictureName, Queue, Showtime};
 use crate::common::time_zones;
 use crate::http::cache_control;
 use crate::http::problem::Problem;
-use crate::pages::shared::view_models::show;
+use crate::pages::shared::view_models::{show, show_of_queue};
 use crate::services::{AppState, PICTURE_FIELD};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::header;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_engine::{EventId, OrganisationId, ProfileOf};
+use vestibule_engine::{EventId, OrganisationId, ProfileOf, Timestamp};
 use vestibule_web::Language;
-use vestibule_web::views::{Change, Facts, Picture, Seller, SellerLink, Show, VenueAccess};
+use vestibule_web::views::{Change, Facts, Moment, Picture, Seller, SellerLink, Show, VenueAccess};
 
 /// Used only as a link target. No page loads anything from this host.
 const MAP_SEARCH_URL: &str = "https://www.openstreetmap.org/search";
@@ -27,13 +27,21 @@ const LINKS: [(&str, &str); 4] = [
 ];
 
 impl Visit {
-    /// Adds the seller, or the room of a run, to a page about one showtime. Returns the header of that page.
+    /// Adds the seller to a page about one showtime. Returns the header of that page.
     pub(crate) fn add_showtime(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
         if let Some(cached_event) = cached_event {
             self.add_seller(cached_event);
         }
-        self.frame.room = showtime.info.room.map(|room| room.to_string());
         show_with_artwork(showtime, cached_event)
+    }
+
+    /// Like [`Self::add_showtime`], for any queue. It adds the room of a run.
+    pub(crate) fn add_queue(&mut self, queue: &Queue, cached_event: Option<&CachedEvent>) -> Show {
+        if let Some(cached_event) = cached_event {
+            self.add_seller(cached_event);
+        }
+        self.frame.room = queue.room().map(|room| room.to_string());
+        Show { thumbnail: cached_event.and_then(thumbnail), ..queue_with_changes(queue, cached_event) }
     }
 
     /// Adds an event's seller with its branding.
@@ -56,12 +64,7 @@ impl Visit {
 /// Like [`show`], with any rescheduling or cancellation, and the end of a showtime that lasts several days.
 pub(crate) fn show_with_changes(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
     let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
-    let mut last_day = None;
-    if let Some(running_time) = cached_event.and_then(CachedEvent::running_time).filter(|it| it.minutes >= 24 * 60)
-        && !showtime.is_undated_round()
-    {
-        last_day = Some(moment(running_time.end(showtime.starts_at(), &time_zones::named(zone)), zone));
-    }
+    let last_day = last_day(cached_event, showtime.starts_at(), zone);
     let change = match (&showtime.terms().cancellation, &showtime.schedule().moved) {
         (Some(cancellation), _) => Some(Change { moved_from: None, reason: cancellation.reason.clone() }),
         (None, Some(moved)) => {
@@ -70,6 +73,26 @@ pub(crate) fn show_with_changes(showtime: &Showtime, cached_event: Option<&Cache
         (None, None) => None,
     };
     Show { change, last_day, ..show(showtime, cached_event) }
+}
+
+/// Like [`show_with_changes`], for any queue.
+pub(crate) fn queue_with_changes(queue: &Queue, cached_event: Option<&CachedEvent>) -> Show {
+    match queue {
+        Queue::Showtime(showtime) => show_with_changes(showtime, cached_event),
+        Queue::Round(round) => {
+            let date = round.only_date();
+            let last_day =
+                date.and_then(|date| last_day(cached_event, date.starts_at, date.venue.time_zone.as_deref()));
+            Show { last_day, ..show_of_queue(queue, cached_event) }
+        }
+        Queue::Run(_) => show_of_queue(queue, cached_event),
+    }
+}
+
+/// The end of a showtime that lasts a day or longer.
+fn last_day(cached_event: Option<&CachedEvent>, starts_at: Timestamp, zone: Option<&str>) -> Option<Moment> {
+    let running_time = cached_event?.running_time().filter(|it| it.minutes >= 24 * 60)?;
+    Some(moment(running_time.end(starts_at, &time_zones::named(zone)), zone))
 }
 
 /// Like [`show_with_changes`], with the event's thumbnail.

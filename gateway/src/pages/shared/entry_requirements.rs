@@ -5,7 +5,7 @@ use crate::http::problem::Problem;
 use crate::http::session;
 use crate::services::AppState;
 use std::time::Duration;
-use vestibule_engine::{Gate, GateView, SaleAudience, ShowtimeId};
+use vestibule_engine::{Gate, GateView, QueueId, SaleAudience, ShowtimeId};
 use vestibule_web::Words;
 use vestibule_web::views::EntryRequirements;
 
@@ -60,21 +60,21 @@ pub(crate) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirement
 
 impl Visit {
     /// Whether this browser's cookie says that it has passed the present gate.
-    pub(crate) fn has_passed_gate(&self, id: ShowtimeId, view: &GateView) -> bool {
+    pub(crate) fn has_passed_gate(&self, id: QueueId, view: &GateView) -> bool {
         self.passed_gate.as_ref().is_some_and(|passed| *passed == format!("{id}.{}", view.version))
     }
 
     /// The sale's entry gate, unless this browser has already passed it or it cannot be read in time.
     pub(crate) async fn gate_to_pass(&self, id: ShowtimeId) -> Option<Gate> {
         let id = self.app.queue.queue_of(id).await.ok()?;
-        let view = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await.ok()?.ok()?;
+        let view = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id.showtime(), false)).await.ok()?.ok()?;
         (!self.has_passed_gate(id, &view)).then_some(view.gate)
     }
 
     /// Records in a cookie that the visitor passed the gate. The cookie only hides the hint; it grants no access.
     pub(crate) async fn record_gate_passed(&mut self, id: ShowtimeId) -> Result<(), Problem> {
         let id = self.app.queue.queue_of(id).await?;
-        let passed = format!("{id}.{}", self.app.queue.get_gate(id, false).await?.version);
+        let passed = format!("{id}.{}", self.app.queue.get_gate(id.showtime(), false).await?.version);
         self.add_cookie(session::set_cookie("passed", &passed, PASSED_COOKIE_TTL_SECS, &self.app.ctx.site())?);
         self.passed_gate = Some(passed);
         Ok(())

@@ -21,9 +21,6 @@ fn showtime_in(path: &str) -> Option<ShowtimeId> {
 /// Returns `None` for other pages, and if a lookup fails: every page also works without the switch.
 pub(crate) async fn load_performance_nav(app: &AppState, caller: Caller, path: &str) -> Option<PerformanceNav> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, showtime_in(path)?).await.ok()?;
-    if showtime.info.room.is_some() {
-        return None;
-    }
     let event = app.ctx.cached_event(showtime.info.event).await.ok()?;
     let position = event.on_offer().position(|record| record.showtime == showtime.id()).unwrap_or_default();
     let records = event.on_offer().skip(position.saturating_sub(DATES_MAX / 2)).take(DATES_MAX);
@@ -44,11 +41,11 @@ pub(crate) async fn load_tour_nav(app: &AppState, caller: Caller, path: &str) ->
     let tour = status.tour()?;
     Some(TourNav {
         tour: tour.tour.to_string(),
-        round: if named.is_some() { tour.current_round } else { status.queue() }.to_string(),
+        round: if named.is_some() { tour.current_round } else { status.queue().showtime() }.to_string(),
         is_shared: id.is_round(),
         has_several_dates: tour.dates.len() > 1,
         counts_addresses: tour.limit.seats_max.is_some() && tour.limit.counts_addresses,
-        is_superseded: status.is_superseded(id),
+        is_superseded: status.is_superseded(id.own_queue()),
         rounds: tour.rounds.iter().map(|it| RoundLink { round: it.round.to_string(), name: it.name.clone() }).collect(),
     })
 }

@@ -4,12 +4,12 @@
 //! the queue page.
 
 use super::position::{is_recently_closed, queue_position};
-use super::showtime_context::{self, load_event};
-use super::view_models::{moment, money, secs_until, show};
+use super::showtime_context::{self, load_queue_event};
+use super::view_models::{moment, money, secs_until, show_of_queue};
 use crate::cache::Status;
 use crate::http::problem::Problem;
 use crate::http::session::Session;
-use crate::services::{AppState, BuyerStage, BuyerState, ticket_id};
+use crate::services::{AppState, BuyerStage, BuyerState};
 use futures::future::join_all;
 use std::time::Duration;
 use vestibule_engine::{GroupId, OrderView, QueueState, ShowtimeId, TicketState, Timestamp};
@@ -61,13 +61,13 @@ async fn load_queue_status(
     index_min: u64,
 ) -> Result<Option<Turn>, Problem> {
     let Some(caller) = session.caller_in(app, id).await? else { return Ok(None) };
-    let showtime = app.ctx.cache.showtime_or_round(id).await?;
-    let status = showtime.status().await?;
-    if showtime.terms().cancellation.is_some() {
+    let queue = app.ctx.cache.queue(id.own_queue()).await?.require_sale()?;
+    let status = queue.status().await?;
+    if queue.is_cancelled() {
         return Ok(None);
     }
-    let standing = app.queue.get_buyer_state(caller, &showtime, &status, index_min).await?;
-    let show = show(&showtime, load_event(app, &showtime).await.as_deref());
+    let standing = app.queue.get_buyer_state(caller, &status, index_min).await?;
+    let show = show_of_queue(&queue, load_queue_event(app, &queue).await.as_deref());
     let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, app.ctx.clock.now()));
     Ok(match standing.stage(&status) {
         BuyerStage::Offered(hold) | BuyerStage::Basket(hold) => {
@@ -87,7 +87,7 @@ async fn load_queue_status(
             _ => Some(Turn::Before { show }),
         },
         BuyerStage::Called(ticket) => {
-            Some(Turn::Called { show, ticket: ticket_id(ticket).to_string(), left: left(ticket.claim_by) })
+            Some(Turn::Called { show, ticket: ticket.id().to_string(), left: left(ticket.claim_by) })
         }
         BuyerStage::Choosing(ticket) => {
             Some(Turn::Inside { show, holds: false, left: left(ticket.session_expires_at) })

@@ -1,15 +1,16 @@
-//! The data shared by all buyer pages of a showtime.
+//! The data shared by all buyer pages of a queue or a showtime.
 
 use super::view_models;
-use crate::cache::{CachedEvent, Showtime, Status};
+use crate::cache::{CachedEvent, Queue, Showtime, Status};
 use crate::services::{AppState, BuyerState, Channel};
+use std::ops::Deref;
 use std::sync::Arc;
 use vestibule_engine::{HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, Timestamp, WaitlistEntry};
 use vestibule_web::views::{Moment, Notice, Show};
 
-/// A showtime and the visitor's state in it, loaded for one request.
-pub(crate) struct ShowtimeContext {
-    pub(crate) showtime: Arc<Showtime>,
+/// The queue of a showtime, a round or a room's run, and the visitor's state in it, loaded for one request.
+pub(crate) struct QueueContext {
+    pub(crate) queue: Queue,
     pub(crate) status: Status,
     pub(crate) cached_event: Option<Arc<CachedEvent>>,
     pub(crate) show: Show,
@@ -23,7 +24,26 @@ pub(crate) struct ShowtimeContext {
     pub(crate) now: Timestamp,
 }
 
-impl ShowtimeContext {
+/// The context of a page that needs seats or prices.
+pub(crate) struct ShowtimeContext<'a> {
+    pub(crate) showtime: Arc<Showtime>,
+    context: &'a QueueContext,
+}
+
+impl Deref for ShowtimeContext<'_> {
+    type Target = QueueContext;
+
+    fn deref(&self) -> &QueueContext {
+        self.context
+    }
+}
+
+impl QueueContext {
+    /// `None` for a round and a room's run.
+    pub(crate) fn with_showtime(&self) -> Option<ShowtimeContext<'_>> {
+        Some(ShowtimeContext { showtime: Arc::clone(self.queue.showtime()?), context: self })
+    }
+
     /// A time in the venue's time zone.
     pub(crate) fn moment(&self, at: Timestamp) -> Moment {
         view_models::moment(at, self.show.starts_at.zone.as_deref())
@@ -41,9 +61,9 @@ impl ShowtimeContext {
 
     /// Whether the visitor's round has ended during their turn, while this date is still on sale.
     fn has_turn_in_ended_round(&self) -> bool {
-        let is_on_sale = self.status.tour_dates().any(|(date, _)| date.showtime == self.showtime.id());
+        let is_on_sale = self.status.tour_dates().any(|(date, _)| date.showtime == self.queue.id());
         let turn = self.standing.admitted_ticket();
-        is_on_sale && turn.is_some_and(|ticket| self.status.is_superseded(ticket.showtime))
+        is_on_sale && turn.is_some_and(|ticket| self.status.is_superseded(ticket.queue))
     }
 
     /// Whether the sale is in a state in which the visitor could get a hold.
@@ -89,13 +109,15 @@ pub(crate) fn stale_notice(status: &Status, now: Timestamp, zone: Option<&str>) 
     Some(Notice::AsOf { at: view_models::moment(Timestamp(now.0.saturating_sub(age)), zone) })
 }
 
-/// The event of a showtime. `None` for a room's run or a rehearsal. Also `None` if the directory is unavailable; pages then still
+/// The event of a showtime. `None` for a rehearsal. Also `None` if the directory is unavailable; pages then still
 /// render, without a title.
 pub(crate) async fn load_event(app: &AppState, showtime: &Showtime) -> Option<Arc<CachedEvent>> {
-    if showtime.info.room.is_some() || showtime.id().is_rehearsal() {
-        return None;
-    }
-    app.ctx.cached_event(showtime.info.event).await.ok()
+    app.ctx.cached_event(showtime.event()?).await.ok()
+}
+
+/// Like [`load_event`], for any queue. `None` for a room's run.
+pub(crate) async fn load_queue_event(app: &AppState, queue: &Queue) -> Option<Arc<CachedEvent>> {
+    app.ctx.cached_event(queue.event()?).await.ok()
 }
 
 /// The number of seats and places that are free.

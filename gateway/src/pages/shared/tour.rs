@@ -51,7 +51,7 @@ fn build_tour_view(status: &Status) -> Option<Preserialised<TourView>> {
         opens_at: round.opens_at.map(|at| moment(at, tour_zone(status))),
         needs_code: round.gate.admits == SaleAudience::Invited,
         is_ballot: round.ballot.is_some(),
-        is_shown: round.round == status.queue(),
+        is_shown: round.round == status.queue().showtime(),
     });
     Some(Preserialised::new(TourView {
         tour: tour.tour.to_string(),

@@ -1,6 +1,6 @@
 //! Converts engine types into view models for the pages.
 
-use crate::cache::{CachedEvent, Layout, Showtime};
+use crate::cache::{CachedEvent, Layout, Queue, Showtime};
 use crate::common::list_error::ListError;
 pub(crate) use crate::common::validation::order_number;
 use crate::services::{OrderWithShowtime, current_lines};
@@ -31,27 +31,47 @@ pub(crate) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
 /// The event, time and venue of a showtime. Without the cached event, the title and time zone are missing.
 pub(crate) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
     let info = &showtime.info;
-    let billing = showtime.schedule();
-    if info.room.is_some() {
-        let title = billing.venue.name.clone();
-        let starts_at = moment(billing.starts_at, None);
-        return Show { showtime: info.showtime.to_string(), event: None, title, starts_at, ..Show::default() };
-    }
-    let zone = match info.showtime.is_round() {
-        true => billing.venue.time_zone.as_deref(),
-        false => cached_event.and_then(|cached_event| cached_event.zone(info.venue)),
-    };
-    // Pages show no date for a show without a venue.
-    let venue = (!showtime.is_undated_round()).then_some(&billing.venue);
+    let schedule = showtime.schedule();
     Show {
         showtime: info.showtime.to_string(),
-        event: Some(info.event.to_string()),
-        title: cached_event.map(|cached_event| cached_event.event.details.title.clone()).unwrap_or_default(),
-        starts_at: moment(billing.starts_at, zone),
-        venue: venue.map(|it| it.name.clone()),
-        city: venue.map(|it| it.city.clone()),
+        event: showtime.event().map(|event| event.to_string()),
+        title: title(cached_event),
+        starts_at: moment(schedule.starts_at, cached_event.and_then(|cached_event| cached_event.zone(info.venue))),
+        venue: Some(schedule.venue.name.clone()),
+        city: Some(schedule.venue.city.clone()),
         ..Show::default()
     }
+}
+
+/// Like [`show`], for any queue. A round has a venue only if its tour has one date, and pages show no date without a venue.
+pub(crate) fn show_of_queue(queue: &Queue, cached_event: Option<&CachedEvent>) -> Show {
+    match queue {
+        Queue::Showtime(showtime) => show(showtime, cached_event),
+        Queue::Round(round) => {
+            let date = round.only_date();
+            let starts_at = date.as_ref().map(|date| date.starts_at).unwrap_or_default();
+            let (venue, city) = date.map(|date| (date.venue.name, date.venue.city)).unzip();
+            Show {
+                showtime: queue.id().to_string(),
+                event: queue.event().map(|event| event.to_string()),
+                title: title(cached_event),
+                starts_at: moment(starts_at, round.time_zone().as_deref()),
+                venue,
+                city,
+                ..Show::default()
+            }
+        }
+        Queue::Run(run) => Show {
+            showtime: queue.id().to_string(),
+            title: run.name(),
+            starts_at: moment(run.ends_at(), None),
+            ..Show::default()
+        },
+    }
+}
+
+fn title(cached_event: Option<&CachedEvent>) -> String {
+    cached_event.map(|cached_event| cached_event.event.details.title.clone()).unwrap_or_default()
 }
 
 /// Like [`show`], for lists that are too long to load each showtime.

@@ -59,5 +59,5 @@ fn is_foreign_sale(app: &AppState, route: &str, shop: OrganisationId) -> bool {
     let Some(rest) = route.strip_prefix("showtimes/") else { return false };
     // The router also accepts a percent-encoded id.
     let Ok(id) = rest.split_once('/').map_or(rest, |(id, _)| id).parse::<ShowtimeId>() else { return true };
-    app.ctx.cache.cached_showtime(id).is_some_and(|showtime| showtime.info.organisation != shop)
+    app.ctx.cache.cached_queue(id.own_queue()).is_some_and(|queue| queue.organisation() != shop)
 }

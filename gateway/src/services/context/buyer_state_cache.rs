@@ -66,7 +66,7 @@ impl CachedBuyerState {
         let Some(ticket) = &self.state.ticket else { return age < NOT_QUEUED_TTL };
         let waits = match ticket.state {
             // The status of a tour's date may be that of another round.
-            _ if ticket.showtime != status.queue() => false,
+            _ if ticket.queue != status.queue() => false,
             TicketState::Prequeue => matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue),
             TicketState::Waiting => {
                 status.view.state != QueueState::Prequeue

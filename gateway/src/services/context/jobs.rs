@@ -248,9 +248,11 @@ impl Context {
     }
 
     pub(super) fn record_change(&self, id: ShowtimeId, applied: &Applied) {
-        if let Some(cached) = self.cache.cached_showtime(id) {
-            cached.record_change(applied.position.index);
-            cached.invalidate_pricing();
+        if let Some(queue) = self.cache.cached_queue(id.own_queue()) {
+            queue.record_change(applied.position.index);
+            if let Some(showtime) = queue.showtime() {
+                showtime.invalidate_pricing();
+            }
         }
         self.summaries.evict(id);
     }

@@ -2,7 +2,7 @@
 //!
 //! Each list is read with an exhaustive match, so a new setting does not compile until it has a note.
 
-use crate::cache::Showtime;
+use crate::cache::{Queue, Showtime};
 use crate::common::audit_notes;
 use crate::common::audit_values::{AuditValues, Item, MASK, note_changes};
 use std::collections::BTreeMap;
@@ -13,19 +13,15 @@ use vestibule_engine::{
 };
 
 /// Notes the old and the new value of every setting that differs.
-pub(in crate::services) fn note_settings(showtime: &Showtime, before: &ShowtimeSettings, after: &ShowtimeSettings) {
+pub(in crate::services) fn note_settings(queue: &Queue, before: &ShowtimeSettings, after: &ShowtimeSettings) {
     note_changes(Some(before), Some(after), |values, settings| {
         for value in settings.values() {
-            add_setting(values, showtime, settings, value);
+            add_setting(values, queue, settings, value);
         }
     });
 }
 
-fn add_setting(values: &mut AuditValues, showtime: &Showtime, settings: &ShowtimeSettings, value: SettingValue) {
-    let area = |id: AreaId| Item {
-        key: id.0.to_string(),
-        label: showtime.layout.map.area(id).map(|it| it.name.clone()).unwrap_or_default(),
-    };
+fn add_setting(values: &mut AuditValues, queue: &Queue, settings: &ShowtimeSettings, value: SettingValue) {
     match value {
         SettingValue::Method(it) => values.add("method", it.to_string()),
         SettingValue::PrequeueAt(it) => values.add("prequeue", it),
@@ -46,18 +42,12 @@ fn add_setting(values: &mut AuditValues, showtime: &Showtime, settings: &Showtim
         SettingValue::CountsAddresses(it) => values.add("limit-by-address", it),
         SettingValue::PreventOrphans(it) => values.add("prevent-orphans", it),
         SettingValue::AccessibleHours(it) => values.add("accessible-hours", it),
-        SettingValue::Price(band, it) => values.add_for(&Item::named(band_name(showtime, band)), "price", it),
-        SettingValue::Types(types) => add_types(values, showtime, &types),
-        SettingValue::AreaCapacity(id, it) => values.add_for(&area(id), "capacity", it),
-        SettingValue::AreaBlock(id, it) => values.add_for(&area(id), "blocked", it),
         SettingValue::Admits(it) => values.add("admits", describe_audience(&it)),
         SettingValue::NeedsWork(it) => values.add("bot-protection", it),
         SettingValue::SharedCode(it) => values.add_masked("shared-code", it.map(|code| code.text), MASK),
         SettingValue::SharedCodeOrdersMax(it) => values.add("shared-code-orders", it),
         SettingValue::Message(it) => values.add("message", it),
         SettingValue::PhaseName(it) => values.add("phase-name", it),
-        SettingValue::Phases(phases) => add_phases(values, showtime, &phases),
-        SettingValue::Windows(windows) => add_windows(values, showtime, &windows),
         SettingValue::TransfersUntil(it) => values.add("transfers-until", it),
         SettingValue::TransferDays(it) => values.add("transfer-days", it),
         SettingValue::ReturnsUntil(it) => values.add("returns-until", it),
@@ -71,6 +61,33 @@ fn add_setting(values: &mut AuditValues, showtime: &Showtime, settings: &Showtim
         }
         SettingValue::TaxRate(it) => values.add("tax-rate", it),
         SettingValue::ExemptionNote(it) => values.add("exemption-note", it),
+        SettingValue::Price(..)
+        | SettingValue::Types(_)
+        | SettingValue::AreaCapacity(..)
+        | SettingValue::AreaBlock(..)
+        | SettingValue::Phases(_)
+        | SettingValue::Windows(_) => {
+            if let Some(showtime) = queue.showtime() {
+                add_seating_setting(values, showtime, value);
+            }
+        }
+    }
+}
+
+/// Adds a setting that names price bands or areas, which a round or a room's run does not have.
+fn add_seating_setting(values: &mut AuditValues, showtime: &Showtime, value: SettingValue) {
+    let area = |id: AreaId| Item {
+        key: id.0.to_string(),
+        label: showtime.layout.map.area(id).map(|it| it.name.clone()).unwrap_or_default(),
+    };
+    match value {
+        SettingValue::Price(band, it) => values.add_for(&Item::named(band_name(showtime, band)), "price", it),
+        SettingValue::Types(types) => add_types(values, showtime, &types),
+        SettingValue::AreaCapacity(id, it) => values.add_for(&area(id), "capacity", it),
+        SettingValue::AreaBlock(id, it) => values.add_for(&area(id), "blocked", it),
+        SettingValue::Phases(phases) => add_phases(values, showtime, &phases),
+        SettingValue::Windows(windows) => add_windows(values, showtime, &windows),
+        _ => {}
     }
 }
 

@@ -1,7 +1,7 @@
 //! Lookups of showtimes and events.
 
 use super::service::Context;
-use crate::cache::{CachedEvent, DateOptions, EventsFound, Showtime};
+use crate::cache::{CachedEvent, DateOptions, EventsFound, Queue, Showtime};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::tokens::{Caller, Organiser};
 use futures::future::BoxFuture;
@@ -33,16 +33,16 @@ impl Context {
         Ok((organiser, showtime))
     }
 
-    /// A showtime or a room's run of the caller's organisation, for controlling its queue.
+    /// The queue of a showtime, a round or a room's run of the caller's organisation.
     pub(crate) async fn get_own_queue(
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<(Organiser, Arc<Showtime>), ServiceError> {
+    ) -> Result<(Organiser, Queue), ServiceError> {
         let organiser = caller.organiser()?;
-        let showtime = self.cache.showtime_or_run(id).await?;
-        organiser.require_owner(showtime.info.organisation)?;
-        Ok((organiser, showtime))
+        let queue = self.cache.queue(id.own_queue()).await?;
+        organiser.require_owner(queue.organisation())?;
+        Ok((organiser, queue))
     }
 
     /// A showtime's cached ticket types and tax terms. Editors read them from the

@@ -2,9 +2,9 @@
 
 use super::entry_gate::{invitation_code_id, invitation_code_ids};
 use super::service::QueueService;
-use crate::cache::{CachedEvent, Showtime};
+use crate::cache::{CachedEvent, Queue};
 use crate::common::audit_notes;
-use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::error::{ServiceError, no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::services::context::Context;
@@ -56,12 +56,14 @@ impl AccessCodeService {
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<(Arc<Showtime>, Arc<CachedEvent>), ServiceError> {
-        let showtime = self.queue.get_own_gated(caller, id).await?;
-        showtime.read_schedule(Consistency::Linearizable).await?;
-        showtime.read_terms(Consistency::Linearizable).await?;
-        let event = self.ctx.event_cache.refresh(&self.ctx.cluster, showtime.info.event).await?;
-        Ok((showtime, event))
+    ) -> Result<(Queue, Arc<CachedEvent>), ServiceError> {
+        let queue = self.queue.get_own_gated(caller, id).await?;
+        queue.read_schedule(Consistency::Linearizable).await?;
+        if let Some(showtime) = queue.showtime() {
+            showtime.read_terms(Consistency::Linearizable).await?;
+        }
+        let event = self.ctx.event_cache.refresh(&self.ctx.cluster, queue.event().ok_or_else(no_such_event)?).await?;
+        Ok((queue, event))
     }
 
     /// Like [`QueueService::add_invitation_codes`], and gives the `others` the same codes. Repeating it is safe.

@@ -1,15 +1,15 @@
 //! The queue: joining, admission and leaving.
 
 use super::service::QueueService;
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::common::error::{ServiceError, no_such_showtime, no_such_ticket};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Grant, PlaceGrant};
 use futures::FutureExt;
 use vestibule_engine::{
-    ClaimAdmission, ExtendSession, GetTicket, JoinQueue, KeepsPlace, LeaveQueue, Millis, Outcome, ShardCommand,
-    ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
+    ClaimAdmission, ExtendSession, GetTicket, JoinQueue, KeepsPlace, LeaveQueue, Millis, Outcome, QueueId,
+    ShardCommand, ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
 };
 
 /// A new or existing queue ticket.
@@ -17,11 +17,6 @@ pub(crate) struct QueueJoinResult {
     pub(crate) ticket: Box<TicketView>,
     /// Whether the ticket is new.
     pub(crate) joined: bool,
-}
-
-/// A ticket's id. In a tour it names a round, whichever date the buyer has joined from.
-pub(crate) const fn ticket_id(ticket: &TicketView) -> TicketId {
-    TicketId { showtime: ticket.showtime, number: ticket.number }
 }
 
 impl QueueService {
@@ -53,21 +48,21 @@ impl QueueService {
 
         let ticket = &written.value.ticket;
         self.presence.record_ticket(ticket);
-        self.ctx.cache.record_ticket_change(ticket_id(ticket), written.index);
+        self.ctx.cache.record_ticket_change(ticket.id(), written.index);
         Ok(written)
     }
 
-    /// The showtime whose queue and gate stand for this one: the current round for a tour's date.
-    pub(crate) async fn queue_of(&self, id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
+    /// The queue that a showtime uses, with its gate: that of the current round for a tour's date.
+    pub(crate) async fn queue_of(&self, id: ShowtimeId) -> Result<QueueId, ServiceError> {
         if id.tour().is_none() || id.is_round() {
-            return Ok(id);
+            return Ok(id.own_queue());
         }
         Ok(self.ctx.cache.showtime(id).await?.status().await?.queue())
     }
 
-    /// A showtime's start time, or 0 if the showtime cannot be loaded.
-    pub(crate) async fn showtime_start(&self, showtime: ShowtimeId) -> Timestamp {
-        self.ctx.cache.showtime_or_run(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
+    /// The [end](Queue::ends_at) of a queue, or 0 if the queue cannot be loaded.
+    pub(crate) async fn queue_end(&self, id: QueueId) -> Timestamp {
+        self.ctx.cache.queue(id).await.map_or(Timestamp::default(), |queue| queue.ends_at())
     }
 
     /// Returns the grant for a link that opens the caller's queue position, holds and orders in one showtime on another
@@ -78,8 +73,8 @@ impl QueueService {
         ticket: TicketId,
     ) -> Result<PlaceGrant, ServiceError> {
         let ticket = self.get_queue_ticket(caller, ticket).await?;
-        let showtime = self.ctx.cache.showtime_or_run(ticket.showtime).await?;
-        self.queue_position_grant(caller, &ticket, &showtime)
+        let queue = self.ctx.cache.queue(ticket.queue).await?;
+        self.queue_position_grant(caller, &ticket, &queue)
     }
 
     /// Like `share_queue_ticket`, for an already loaded ticket of the caller.
@@ -87,29 +82,32 @@ impl QueueService {
         &self,
         caller: Caller,
         ticket: &TicketView,
-        showtime: &Showtime,
+        queue: &Queue,
     ) -> Result<PlaceGrant, ServiceError> {
         // The caller must already be allowed to buy: a token must not be exchanged for a more privileged one.
         if !matches!(caller.grant, Grant::Access { .. } | Grant::DeviceLink { .. }) {
             return Err(ServiceError::WrongToken("an access token is required"));
         }
-        let id = ticket_id(ticket);
+        let id = ticket.id();
         let position = self.ctx.cache.ticket_log_index(id);
-        let starts_at = showtime.starts_at();
+        let starts_at = queue.ends_at();
         Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })
     }
 
     /// Reads the caller's queue ticket from any replica that has applied the latest change seen by this gateway.
     pub(crate) async fn get_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<TicketView, ServiceError> {
         let user = caller.holder_of(ticket)?;
-        self.ctx.cache.check_group(ticket.showtime.group(), no_such_ticket).await?;
+        self.ctx.cache.check_group(ticket.queue.group(), no_such_ticket).await?;
         let joined_at = match caller.grant {
             Grant::Ticket { log_index: position, .. } | Grant::DeviceLink { log_index: position, .. } => position,
             Grant::Access { .. } | Grant::Admission { .. } => 0,
         };
         let index = joined_at.max(self.ctx.cache.ticket_log_index(ticket));
-        let found =
-            self.ctx.cluster.find(GetTicket { showtime: ticket.showtime, number: ticket.number }, index).await?;
+        let found = self
+            .ctx
+            .cluster
+            .find(GetTicket { showtime: ticket.queue.showtime(), number: ticket.number }, index)
+            .await?;
         let ticket = found.filter(|ticket| ticket.user == user).ok_or_else(no_such_ticket)?;
         self.presence.record_ticket(&ticket);
         Ok(ticket)
@@ -122,7 +120,8 @@ impl QueueService {
         ticket: TicketId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<Timestamp>, ServiceError> {
-        let TicketId { showtime, number } = ticket;
+        let showtime = ticket.queue.showtime();
+        let number = ticket.number;
         let user = caller.holder_of(ticket)?;
         self.send_admission_command(
             caller,
@@ -140,7 +139,8 @@ impl QueueService {
         ticket: TicketId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<Timestamp>, ServiceError> {
-        let TicketId { showtime, number } = ticket;
+        let showtime = ticket.queue.showtime();
+        let number = ticket.number;
         let user = caller.holder_of(ticket)?;
         self.send_admission_command(
             caller,
@@ -159,7 +159,7 @@ impl QueueService {
         key: &IdempotencyKey,
         command: ShardCommand,
     ) -> Result<WriteResult<Timestamp>, ServiceError> {
-        let showtime = ticket.showtime;
+        let showtime = ticket.queue.showtime();
         let user = caller.holder_of(ticket)?;
         self.ctx.cache.check_group(showtime.group(), no_such_ticket).await?;
         let applied = self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, user), command).await?;
@@ -179,7 +179,8 @@ impl QueueService {
         ticket: TicketId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let TicketId { showtime, number } = ticket;
+        let showtime = ticket.queue.showtime();
+        let number = ticket.number;
         let user = caller.holder_of(ticket)?;
         self.ctx.cache.check_group(showtime.group(), no_such_ticket).await?;
         let command = ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket: number });
@@ -190,7 +191,7 @@ impl QueueService {
 
     /// Whether a queue ticket missed its call but keeps its position. Ownership must already have been checked.
     pub(crate) async fn keeps_queue_position(&self, ticket: TicketId) -> Result<bool, ServiceError> {
-        Ok(self.ctx.cluster.read(KeepsPlace { showtime: ticket.showtime, number: ticket.number }).await?)
+        Ok(self.ctx.cluster.read(KeepsPlace { showtime: ticket.queue.showtime(), number: ticket.number }).await?)
     }
 
     /// For a pre-queue ticket, the time until the sale opens. The ticket's state does not change before then.
@@ -198,10 +199,10 @@ impl QueueService {
         if ticket.state != TicketState::Prequeue {
             return None;
         }
-        let showtime = self.ctx.cache.showtime_or_run(ticket.showtime).await.ok()?;
-        let opens_at = match showtime.opens_at() {
+        let queue = self.ctx.cache.queue(ticket.queue).await.ok()?;
+        let opens_at = match queue.opens_at() {
             Some(opens_at) => opens_at,
-            None => showtime.status().await.ok()?.view.sale.opens_at?,
+            None => queue.status().await.ok()?.view.sale.opens_at?,
         };
         Some(opens_at - self.ctx.clock.now())
     }

@@ -5,7 +5,7 @@
 
 use super::service::QueueService;
 use super::waitlist::entry_owner;
-use crate::cache::{Showtime, Status};
+use crate::cache::Status;
 use crate::common::error::ServiceError;
 use crate::services::context::buyer_state_cache::{BuyerState, CachedBuyerState};
 use crate::tokens::{Caller, Grant, JoinReceipt};
@@ -14,7 +14,7 @@ use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BuyerView, GetBuyer, GetHold, GetHoldings, GetTicketOf, GetWaitlistEntryOf, HoldAnswer, HoldId, InGroup, OrderId,
-    Sale, ShowtimeId, TicketId, Timestamp, UserId, order_part,
+    Sale, ShowtimeId, Timestamp, UserId, order_part,
 };
 
 /// Only this many of the newest orders are shown.
@@ -27,15 +27,15 @@ fn may_have_entry(state: &BuyerState, sale: &Sale, now: Timestamp) -> bool {
 }
 
 impl QueueService {
-    /// The caller's state as of log index `index_min` or later.
+    /// The caller's state in the showtime, round or run of this status, as of log index `index_min` or later.
     pub(crate) async fn get_buyer_state(
         &self,
         caller: Caller,
-        showtime: &Showtime,
         status: &Status,
         index_min: u64,
     ) -> Result<Arc<BuyerState>, ServiceError> {
-        if !caller.covers_showtime(showtime.id()) {
+        let showtime = status.view.showtime;
+        if !caller.covers_showtime(showtime) {
             return Ok(Arc::default());
         }
         let user = caller.buyer()?;
@@ -43,7 +43,7 @@ impl QueueService {
             Grant::DeviceLink { log_index: position, .. } => position.max(index_min),
             _ => index_min,
         };
-        let key = (showtime.id(), user);
+        let key = (showtime, user);
         let cached = self.ctx.buyer_states.0.lock().get(&key).cloned();
         let state = match cached {
             Some(cached) if cached.index >= index_min && cached.is_fresh(status) => cached.state,
@@ -52,7 +52,7 @@ impl QueueService {
                 if may_have_entry(&state, &status.view.sale, self.ctx.clock.now()) {
                     let owner = entry_owner(caller);
                     let consistency = Consistency::AppliedMin(index);
-                    let query = GetWaitlistEntryOf { showtime: showtime.id(), user: owner };
+                    let query = GetWaitlistEntryOf { showtime, user: owner };
                     state.entry = self.ctx.cluster.ask(query, consistency).await?;
                 }
                 let state = Arc::new(state);
@@ -77,23 +77,22 @@ impl QueueService {
     pub(crate) async fn get_latest_buyer_state(
         &self,
         caller: Caller,
-        showtime: &Showtime,
         status: &Status,
     ) -> Result<(BuyerState, u64), ServiceError> {
-        if !caller.covers_showtime(showtime.id()) {
+        let showtime = status.view.showtime;
+        if !caller.covers_showtime(showtime) {
             return Ok((BuyerState::default(), 0));
         }
-        let query = GetWaitlistEntryOf { showtime: showtime.id(), user: entry_owner(caller) };
+        let query = GetWaitlistEntryOf { showtime, user: entry_owner(caller) };
         let (entry, position) = self.ctx.cluster.ask_with_position(query, Consistency::Linearizable).await?;
-        let state = self.get_buyer_state(caller, showtime, status, position.index).await?;
+        let state = self.get_buyer_state(caller, status, position.index).await?;
         Ok((BuyerState { entry, ..Arc::unwrap_or_clone(state) }, position.index))
     }
 
     /// Caches the state of a buyer who has only just joined, unless this gateway knows of something later.
     pub(crate) fn cache_new_buyer(&self, JoinReceipt { ticket, index, at }: JoinReceipt) {
-        let id = TicketId { showtime: ticket.showtime, number: ticket.number };
-        if self.ctx.cache.ticket_log_index(id) <= index {
-            self.ctx.buyer_states.0.lock().get_or_insert((ticket.showtime, ticket.user), || {
+        if self.ctx.cache.ticket_log_index(ticket.id()) <= index {
+            self.ctx.buyer_states.0.lock().get_or_insert((ticket.queue.showtime(), ticket.user), || {
                 let state = Arc::new(BuyerState { ticket: Some(ticket), ..BuyerState::default() });
                 CachedBuyerState { state, index, read_at: Instant::now(), at }
             });

@@ -1,11 +1,10 @@
 //! The verifiable queue draw: its entrants and inclusion proofs.
 
 use super::service::QueueService;
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::drand::Chain;
 use crate::tokens::Caller;
-use std::sync::Arc;
 use vestibule_api::convert::draw::PublicDraw;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
@@ -21,15 +20,15 @@ pub(crate) struct DrawInclusionProof {
 }
 
 impl QueueService {
-    pub(crate) async fn get_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, ServiceError> {
-        let id = showtime.id();
+    pub(crate) async fn get_draw(&self, queue: &Queue) -> Result<PublicDraw, ServiceError> {
+        let id = queue.id();
         let draw = self.ctx.cluster.find(GetDraw(id), 0).await?.ok_or_else(no_such_showtime)?;
         let entrants = match &draw.bundle {
             Some(bundle) => Some(Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root }),
             None => self.ctx.cluster.ask(GetEntrants(id), Consistency::AppliedMin(0)).await?,
         };
         // These settings cannot change after the first buyer joins, so the cached status is sufficient.
-        let sale = &showtime.status().await?.view.sale;
+        let sale = &queue.status().await?.view.sale;
         let plan = sale.beacon.clone();
         let opens_at = sale.opens_at;
         let lots_until = sale.lots_until();
@@ -45,7 +44,7 @@ impl QueueService {
         round: u64,
         randomness: Vec<u8>,
     ) -> Result<Vec<u8>, ServiceError> {
-        let status = self.ctx.cache.showtime_or_round(showtime).await?.status().await?;
+        let status = self.ctx.cache.queue(showtime.own_queue()).await?.require_sale()?.status().await?;
         let plan = status.view.sale.beacon.as_ref().filter(|plan| plan.round == round);
         let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return Ok(randomness) };
         let (checked, randomness) =
@@ -61,7 +60,8 @@ impl QueueService {
         ticket: TicketId,
     ) -> Result<DrawInclusionProof, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
-        let TicketId { showtime, number } = ticket;
+        let showtime = ticket.queue.showtime();
+        let number = ticket.number;
         if let Some(receipt) = self.ctx.cluster.find(GetDrawReceipt { showtime, number }, 0).await? {
             let vestibule_engine::Receipt { number, subject_hash, leaf, proof, merkle_root, place } = *receipt;
             let inclusion = Box::new(Inclusion { number, subject_hash, leaf, proof, merkle_root });

@@ -1,14 +1,13 @@
 //! Entry gates restrict who may take part in a sale. The gateway submits a buyer's credentials, and the engine decides.
 
 use super::service::QueueService;
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::accounts::second_factors::format_code;
 use crate::services::sessions::login::hash_code;
 use crate::services::sessions::service::CachedSession;
 use crate::tokens::{AuthSource, Caller};
-use std::sync::Arc;
 use unicode_normalization::UnicodeNormalization;
 use vestibule_api::hex::hex;
 use vestibule_auth::proof_of_work;
@@ -58,11 +57,11 @@ pub(super) fn has_valid_length(code: &str) -> bool {
 
 impl QueueService {
     /// A showtime or a round of the caller's organisation. Both have a gate and access codes.
-    pub(crate) async fn get_own_gated(&self, caller: Caller, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
+    pub(crate) async fn get_own_gated(&self, caller: Caller, id: ShowtimeId) -> Result<Queue, ServiceError> {
         let organiser = caller.organiser()?;
-        let showtime = self.ctx.cache.showtime_or_round(id).await?;
-        organiser.require_owner(showtime.info.organisation)?;
-        Ok(showtime)
+        let queue = self.ctx.cache.queue(id.own_queue()).await?.require_sale()?;
+        organiser.require_owner(queue.organisation())?;
+        Ok(queue)
     }
 
     /// A sale's gate, up to two seconds stale unless `bypass_cache` is set.
@@ -92,7 +91,7 @@ impl QueueService {
 
     /// The id with which a sale's access codes are hashed. A replacement keeps that of the sale that it replaced.
     pub(crate) async fn code_salt(&self, id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
-        let status = self.ctx.cache.showtime_or_run(id).await?.status().await?;
+        let status = self.ctx.cache.queue(id.own_queue()).await?.status().await?;
         Ok(status.sale.code_owner.unwrap_or(sale_key(id)))
     }
 
@@ -265,7 +264,7 @@ impl QueueService {
     async fn credentials_for(&self, showtime: ShowtimeId, session: CachedSession) -> Result<Credentials, ServiceError> {
         let mut credentials = session.credentials;
         if session.inbox != credentials.address
-            && self.ctx.cache.showtime_or_run(showtime).await?.status().await?.sale.folds_gmail_dots
+            && self.ctx.cache.queue(showtime.own_queue()).await?.status().await?.sale.folds_gmail_dots
         {
             credentials.address = session.inbox;
         }

@@ -1,12 +1,12 @@
 //! Presence heartbeats: reports the buyers who are active on this gateway to the cluster.
 
 use super::service::QueueService;
+use crate::cache::Queue;
 use crate::common::error::ServiceError;
 use crate::presence::{ActiveBuyer, KnownTicketState};
 use futures::future::join_all;
 use futures::stream::{self, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::{MissedTickBehavior, interval, sleep};
 use vestibule_cluster::Consistency;
@@ -76,13 +76,15 @@ impl QueueService {
         received: &[ActiveBuyer],
     ) -> Result<Option<ShowtimeId>, ServiceError> {
         let queue = self.queue_of(showtime).await?;
-        let cached = self.ctx.cache.showtime_or_run(queue).await?;
-        if received.iter().any(ActiveBuyer::is_seen_by_proxy) {
-            cached.is_behind_proxy.store(true, Ordering::Relaxed);
-        }
-        // Only a proxy tells the gateway who is active on a room's site. Without one, everybody would seem idle.
-        if cached.info.room.is_some() && !cached.is_behind_proxy.load(Ordering::Relaxed) {
-            return Ok(None);
+        let cached = self.ctx.cache.queue(queue).await?;
+        if let Queue::Run(run) = &cached {
+            if received.iter().any(ActiveBuyer::is_seen_by_proxy) {
+                run.record_proxy();
+            }
+            // Only a proxy tells the gateway who is active on a room's site. Without one, everybody would seem idle.
+            if !run.is_behind_proxy() {
+                return Ok(None);
+            }
         }
         let status = cached.status().await?;
         // A ballot has no idle timeout, and its turns last for days.
@@ -98,10 +100,11 @@ impl QueueService {
         // An empty list signals that this gateway is still tracking presence.
         let lists = if tickets.is_empty() { vec![&tickets[..]] } else { tickets.chunks(HEARD_MAX).collect() };
         for received in lists {
-            let command = ShardCommand::ReportPresence(ReportPresence { showtime: queue, heard: received.to_vec() });
+            let command =
+                ShardCommand::ReportPresence(ReportPresence { showtime: queue.showtime(), heard: received.to_vec() });
             self.ctx.cluster.shard_idempotent(showtime.group(), command).await?.outcome()?;
         }
-        Ok(needs_heartbeat.then_some(queue))
+        Ok(needs_heartbeat.then_some(queue.showtime()))
     }
 
     /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.

@@ -68,7 +68,7 @@ impl QueueService {
         ticket: TicketId,
     ) -> Result<Option<Contact>, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
-        let query = GetContact { showtime: ticket.showtime, number: ticket.number };
+        let query = GetContact { showtime: ticket.queue.showtime(), number: ticket.number };
         Ok(self.ctx.cluster.read(query).await?.map(|found| found.1))
     }
 
@@ -84,7 +84,7 @@ impl QueueService {
         let mut contact = methods.parse(language)?;
         // The notification links to the queue position, so the caller needs permission to create that link.
         let grant = self.share_queue_ticket(caller, ticket).await?;
-        let group = ticket.showtime.group();
+        let group = ticket.queue.group();
         self.require_relayed(group, methods).await?;
         if let Some(contact) = &mut contact {
             // A retry must produce an identical command, on any gateway and at any time.
@@ -93,7 +93,7 @@ impl QueueService {
                 self.ctx.tokens.ring().await?.place_code(&crate::tokens::PlaceGrant { position: 0, ..grant }, until);
             contact.place_code = code.filter(|_| until > self.ctx.clock.now()).unwrap_or_default();
         }
-        let request = PutContact { showtime: ticket.showtime, user: caller.user, contact: contact.clone() };
+        let request = PutContact { showtime: ticket.queue.showtime(), user: caller.user, contact: contact.clone() };
         let applied = self
             .ctx
             .cluster

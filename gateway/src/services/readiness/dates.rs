@@ -4,7 +4,7 @@
 use super::results::{Checked, EventReadiness};
 use super::service::ReadinessService;
 use super::warning::Warning;
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::common::error::ServiceError;
 use futures::FutureExt;
 use futures::stream::{self, StreamExt};
@@ -29,19 +29,17 @@ impl ReadinessService {
     }
 
     /// Checks a date or a round afresh, and adds what is known of the other upcoming dates of its event.
-    pub(crate) async fn check_event(&self, showtime: &Arc<Showtime>) -> Result<EventReadiness, ServiceError> {
-        let own = self.check_sale(showtime).boxed().await?;
+    pub(crate) async fn check_event(&self, queue: &Queue) -> Result<EventReadiness, ServiceError> {
+        let own = self.check_sale(queue).boxed().await?;
         let mut readiness = EventReadiness { own, ..EventReadiness::default() };
-        if showtime.info.room.is_some() || showtime.id().is_rehearsal() {
-            return Ok(readiness);
-        }
-        let event = self.ctx.cached_event(showtime.info.event).await?;
+        let Some(event) = queue.event() else { return Ok(readiness) };
+        let event = self.ctx.cached_event(event).await?;
         let now = self.ctx.clock.now();
         let mut dates: Vec<_> =
-            event.on_offer().filter(|it| it.showtime != showtime.id() && event.is_current(it, now)).collect();
+            event.on_offer().filter(|it| it.showtime != queue.id() && event.is_current(it, now)).collect();
         dates.sort_by_key(|it| it.starts_at);
         let ids: Vec<_> = dates.iter().map(|it| it.showtime).collect();
-        let mut checked = self.check_dates(showtime.info.organisation, &ids).boxed().await;
+        let mut checked = self.check_dates(queue.organisation(), &ids).boxed().await;
         for id in ids {
             let Some(mut warnings) = checked.remove(&id) else {
                 readiness.unchecked.push(id);

@@ -3,7 +3,7 @@
 use super::results::{Checked, EventReadiness, ResultCache};
 use super::rules::{DateFacts, QueueFacts, SiteFacts, check_date, check_queue};
 use super::warning::{Risk, Warning};
-use crate::cache::{Showtime, Status};
+use crate::cache::{Queue, Showtime, Status};
 use crate::common::error::ServiceError;
 use crate::common::single_flight::SingleFlight;
 use crate::common::time_zones;
@@ -73,12 +73,12 @@ impl ReadinessService {
     }
 
     /// Checks a date with its rounds, or a round with the other rounds and all dates. Rounds come first.
-    pub(super) async fn check_sale(&self, showtime: &Arc<Showtime>) -> Result<Vec<Warning>, ServiceError> {
-        if showtime.info.room.is_some() {
+    pub(super) async fn check_sale(&self, queue: &Queue) -> Result<Vec<Warning>, ServiceError> {
+        if queue.room().is_some() {
             return Ok(Vec::new());
         }
-        let site = self.site_facts(showtime.info.organisation, showtime.group()).await?;
-        let own = self.check_one(showtime.id(), &site).await?;
+        let site = self.site_facts(queue.organisation(), queue.group()).await?;
+        let own = self.check_one(queue.id(), &site).await?;
         let mut warnings = own.warnings.clone();
         for &id in &own.related {
             warnings.extend_from_slice(&self.check_one(id, &site).await?.warnings);
@@ -95,15 +95,15 @@ impl ReadinessService {
     ) -> BoxFuture<'a, Result<Arc<Checked>, ServiceError>> {
         async move {
             let mut checked = Checked { warnings: Vec::new(), related: Vec::new(), read_at: Instant::now() };
-            let showtime = self.ctx.cache.showtime_or_round(id).await?;
-            let (status, view) = futures::try_join!(showtime.status_now(), self.ctx.read_settings(id))?;
+            let queue = self.ctx.cache.queue(id.own_queue()).await?.require_sale()?;
+            let (status, view) = futures::try_join!(queue.status_now(), self.ctx.read_settings(id))?;
             let is_selling = status.view.state != QueueState::Closed && !view.is_cancelled;
             if is_selling && (id.is_round() || status.tour().is_none()) {
                 let facts = self.queue_facts(id, &status, &view).await?;
                 add(&mut checked.warnings, check_queue(&facts, site), id, false);
             }
-            if is_selling && !id.is_round() {
-                let facts = self.date_facts(&showtime, &status, &view, site).await?;
+            if is_selling && let Some(showtime) = queue.showtime() {
+                let facts = self.date_facts(showtime, &status, &view, site).await?;
                 add(&mut checked.warnings, check_date(&facts, site), id, false);
             }
             if let Some(tour) = status.tour()

@@ -40,14 +40,14 @@ impl ReadinessService {
         let mut overdue = BTreeSet::new();
         for opening in self.upcoming_openings(now + HORIZON).await? {
             // An unavailable group has alerts of its own, and must not hide the other groups' sales.
-            let Ok(showtime) = self.ctx.cache.showtime_or_round(opening.showtime).await else { continue };
-            let Ok(warnings) = Box::pin(self.check_sale(&showtime)).await else { continue };
+            let Ok(queue) = self.ctx.cache.queue(opening.showtime.own_queue()).await else { continue };
+            let Ok(warnings) = Box::pin(self.check_sale(&queue)).await else { continue };
             unready += usize::from(opening.at <= now + SOON && !warnings.is_empty());
             for warning in warnings {
                 if matches!(warning.risk, Risk::DrawOverdue { .. }) {
                     overdue.insert(warning.showtime);
                 }
-                if listed.insert((showtime.info.event, warning.risk.code())) {
+                if listed.insert((queue.event(), warning.risk.code())) {
                     items.push(warning.body(&self.ctx.site()));
                 }
             }

@@ -193,7 +193,7 @@ impl ReceiptService {
             return Err(out_of_bounds("exemptionNote", "rate 0 requires the reason for the exemption"));
         }
         self.ctx.freeze_documents(showtime.info.organisation, DocumentScope::Event(showtime.info.event)).await?;
-        note_settings(&showtime, &before, &after);
+        note_settings(&showtime.queue(), &before, &after);
         self.ctx.change_settings(id, key.request_id(&*self.ctx.ids, caller.user), SettingsChange::Showtime(patch)).await
     }
 }

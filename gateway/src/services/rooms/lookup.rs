@@ -97,7 +97,7 @@ impl RoomService {
 
     /// After a failure, the room has no state.
     async fn read_run(&self, room: &mut Room, is_linearizable: bool) -> Result<(), ServiceError> {
-        let run = self.ctx.cache.showtime_or_run(room.record.run).await?;
+        let run = self.ctx.cache.queue(room.record.run.own_queue()).await?;
         let status = if is_linearizable { run.status_now().await? } else { run.status().await? };
         room.sale = status.view.sale.clone();
         room.waiting = status.view.joined.saturating_sub(status.view.cursor);

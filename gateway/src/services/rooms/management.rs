@@ -137,7 +137,7 @@ impl RoomService {
         let after = self.read_room(id, Linearizable).await?;
         if after.ends_at() > now {
             self.provision_run(&after).await?;
-            self.ctx.cache.showtime_or_run(after.run).await?.read_schedule(Linearizable).await?;
+            self.ctx.cache.queue(after.run.own_queue()).await?.read_schedule(Linearizable).await?;
         }
         Ok(WriteResult { value: self.with_run(after, true).await?, replayed, index })
     }
@@ -196,7 +196,7 @@ impl RoomService {
         id: RoomId,
         ticket: TicketId,
     ) -> Result<(), ServiceError> {
-        if self.own_record(caller, id).await?.run != ticket.showtime {
+        if self.own_record(caller, id).await?.run != ticket.queue.showtime() {
             return Err(no_such_ticket());
         }
         self.end_session(ticket).await
@@ -235,7 +235,7 @@ impl RoomService {
     pub(super) async fn purge_run(&self, run: ShowtimeId) {
         let command = ShardCommand::PurgeShowtime(PurgeShowtime { showtime: run });
         if let Ok(applied) = self.ctx.cluster.shard_idempotent(run.group(), command).await
-            && let Some(cached) = self.ctx.cache.cached_showtime(run)
+            && let Some(cached) = self.ctx.cache.cached_queue(run.own_queue())
         {
             cached.record_change(applied.position.index);
         }

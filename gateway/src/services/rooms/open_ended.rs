@@ -105,7 +105,7 @@ impl RoomService {
         if now < room.sale.opens_at.unwrap_or_default() + RUN_LEN_DEFAULT {
             return Ok(false);
         }
-        let status = self.ctx.cache.showtime_or_run(room.record.run).await?.status_now().await?;
+        let status = self.ctx.cache.queue(room.record.run.own_queue()).await?.status_now().await?;
         let queue = &status.view;
         // A new run would lose the places, a pause and the organiser's message.
         if queue.state != QueueState::Open || queue.cursor < queue.joined || queue.message.is_some() {

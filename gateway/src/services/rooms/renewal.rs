@@ -47,7 +47,7 @@ impl RoomService {
     fn look_up(&self, room: &Room, ticket: TicketId, signed: Timestamp, now: Timestamp) -> (Timestamp, bool) {
         let first = Renewal::new(signed, room.sale.admission.session_ttl);
         let known = if now < first.due_at { first } else { *self.renewals.known.lock().get(&ticket).unwrap_or(&first) };
-        let is_current = ticket.showtime == room.record.run;
+        let is_current = ticket.queue.showtime() == room.record.run;
         // In an outage, another gateway may have renewed any session that is not known to have ended.
         if is_current && room.state.is_none() && known.ends_at.0 > 0 {
             return (now + RETRY_DELAY, false);
@@ -80,9 +80,9 @@ impl RoomService {
         let end_of = |it: &TicketView| it.session_expires_at.filter(|_| it.state == TicketState::Shopping);
         let mut ticket = self.read_ticket(id, 0).await?;
         if end_of(&ticket).is_some_and(|end| Renewal::new(end, length).due_at <= self.ctx.clock.now()) {
-            let command = ExtendSession { showtime: id.showtime, user: ticket.user, ticket: id.number };
+            let command = ExtendSession { showtime: id.queue.showtime(), user: ticket.user, ticket: id.number };
             let applied =
-                self.ctx.cluster.shard_idempotent(id.showtime.group(), ShardCommand::ExtendSession(command)).await?;
+                self.ctx.cluster.shard_idempotent(id.queue.group(), ShardCommand::ExtendSession(command)).await?;
             self.ctx.cache.record_ticket_change(id, applied.position.index);
             // A refusal does not say when the session ends, and the first read may have been stale.
             ticket = self.read_ticket(id, applied.position.index).await?;

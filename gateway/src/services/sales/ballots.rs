@@ -19,7 +19,7 @@ impl RoundPlan {
     pub(crate) fn ballot(name: String, mut change: SaleChange, turn: Millis) -> Result<Self, ServiceError> {
         let admission = Admission { active_max: ACTIVE_MAX, ..Admission::default() };
         let defaults = Sale { method: Method::Draw, admission, ..Sale::default() };
-        change.round.get_or_insert_with(|| Some(crate::drand::default_round()));
+        change.beacon_round.get_or_insert_with(|| Some(crate::drand::default_round()));
         let sale = change.round_patch(&defaults)?.apply(&defaults);
         let gate = Gate { admits: SaleAudience::Confirmed, needs_work: false };
         Ok(Self { name, sale, gate, ballot_turn: Some(turn) })

@@ -5,15 +5,17 @@ use super::copy_settings::fingerprint_values;
 use super::date_settings::{CONCURRENCY, DateSettings};
 use super::differences::{Comparison, Difference, Fact, Facts};
 use super::omitted_dates::OmittedDates;
-use super::runs::RunService;
+use super::service::SalesService;
 use super::settings::Setting;
 use crate::common::audit_values::MASK;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::{audit_notes, effects};
+use crate::services::context::Context;
 use crate::services::context::jobs::{LongChange, SettingsCopy, Task, job_number};
 use crate::tokens::Caller;
 use futures::{StreamExt, stream};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use tokio::time::{Instant, timeout_at};
 use vestibule_api::convert::time::time_text;
 use vestibule_api::rights::Scope;
@@ -111,9 +113,19 @@ fn describe_facts(setting: &str, facts: &Facts) -> String {
     Fact::describe_all(&facts, |seats| format!("{} seats", seats.len()))
 }
 
-impl RunService {
+/// Compares the dates of an event, and copies settings between them.
+pub(crate) struct OtherDatesService {
+    ctx: Arc<Context>,
+    sales: Arc<SalesService>,
+}
+
+impl OtherDatesService {
+    pub(in crate::services) fn new(ctx: &Arc<Context>, sales: &Arc<SalesService>) -> Self {
+        Self { ctx: Arc::clone(ctx), sales: Arc::clone(sales) }
+    }
+
     /// The event's other current dates, earliest first.
-    pub(crate) async fn other_dates(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<ShowtimeId>, ServiceError> {
+    pub(crate) async fn list_dates(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<ShowtimeId>, ServiceError> {
         let (_, event) = self.sales.reload_own_showtime(caller, id).await?;
         Ok(event.other_dates(id, self.ctx.clock.now()).map(|it| it.showtime).collect())
     }
@@ -164,7 +176,7 @@ impl RunService {
     ) -> Result<CopyResult, ServiceError> {
         let CopyRequest { previewed, targets, deadline, .. } = request;
         let organisation = caller.organiser()?.organisation()?;
-        let mut dates = self.other_dates(caller, id).await?;
+        let mut dates = self.list_dates(caller, id).await?;
         check_dates(request, &dates)?;
         dates.retain(|&it| targets.contains(it));
         dates.push(id);

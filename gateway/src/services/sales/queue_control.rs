@@ -54,31 +54,31 @@ impl SalesService {
     ) -> Result<WriteResult<Status>, ServiceError> {
         audit_notes::action(action.audit_name());
         let command = queue_control_command(self, id, action).await?;
-        let (organiser, showtime) = self.ctx.get_own_queue(caller, id).await?;
+        let (organiser, queue) = self.ctx.get_own_queue(caller, id).await?;
         if matches!(command, ShardCommand::OpenQueue(_) | ShardCommand::AwaitOpening(_)) {
             self.check_not_replaced(id).await?;
-            if showtime.info.room.is_some() && showtime.starts_at() <= self.ctx.clock.now() {
+            if queue.room().is_some() && queue.ends_at() <= self.ctx.clock.now() {
                 return Err(out_of_bounds("closesAt", "the room's run has ended: start a new one"));
             }
         }
         let had_end = matches!(command, ShardCommand::OpenQueue(_))
-            && showtime.status().await.is_ok_and(|status| status.view.sale.closes_at.is_some());
+            && queue.status().await.is_ok_and(|status| status.view.sale.closes_at.is_some());
         let applied =
             self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         let replayed = applied.replayed;
         let index = applied.position.index;
-        showtime.record_change(index);
+        queue.record_change(index);
         applied.outcome()?;
-        let mut status = showtime.status_now().await?;
-        let starts_at = showtime.starts_at();
+        let mut status = queue.status_now().await?;
+        let ends_at = queue.ends_at();
         // A shard that knows the start has already done this.
-        if had_end && status.view.sale.closes_at.is_none() && starts_at > self.ctx.clock.now() {
+        if had_end && status.view.sale.closes_at.is_none() && ends_at > self.ctx.clock.now() {
             let patch = Patch {
-                values: vec![SettingValue::ClosesAt(Some(starts_at))],
+                values: vec![SettingValue::ClosesAt(Some(ends_at))],
                 expected: vec![SettingValue::ClosesAt(None)],
             };
             unless_overtaken(self.patch_settings(caller, id, &key.step("end"), patch).await)?;
-            status = showtime.status_now().await?;
+            status = queue.status_now().await?;
         }
         Ok(WriteResult { value: status, replayed, index })
     }

@@ -17,7 +17,7 @@ pub(crate) struct SaleChange {
     /// All settings other than the fields below.
     pub(crate) settings: SalePatch,
     /// The draw's beacon round. `Some(None)` removes it.
-    pub(crate) round: Option<Option<RoundInput>>,
+    pub(crate) beacon_round: Option<Option<RoundInput>>,
     /// See [`accessible_seats`](super::accessible_seats). `Some(None)` makes accessible seats unrestricted.
     pub(crate) accessible_opens_hours: Option<Option<u32>>,
     /// Whether the limit per buyer also applies to each email address.
@@ -27,8 +27,8 @@ pub(crate) struct SaleChange {
 impl From<SaleInput> for SaleChange {
     fn from(input: SaleInput) -> Self {
         let settings = input.settings();
-        let SaleInput { beacon: round, accessible_opens_hours, limit_by_address, .. } = input;
-        Self { settings, round, accessible_opens_hours, limit_by_address }
+        let SaleInput { beacon: beacon_round, accessible_opens_hours, limit_by_address, .. } = input;
+        Self { settings, beacon_round, accessible_opens_hours, limit_by_address }
     }
 }
 
@@ -40,7 +40,7 @@ impl SaleChange {
 
     /// Builds the patch for the settings that the engine stores in [`Sale`].
     pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, ServiceError> {
-        with_round(self.settings, self.round, before)
+        with_round(self.settings, self.beacon_round, before)
     }
 }
 

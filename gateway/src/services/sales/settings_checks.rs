@@ -6,7 +6,7 @@ use super::phases::price_changes;
 use super::service::SalesService;
 use super::timetable::{Misfit, Slot, Timetable};
 use super::transfer_deadlines::venue_zone;
-use crate::cache::Showtime;
+use crate::cache::{Queue, Showtime};
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::{check_lines, check_name};
@@ -33,7 +33,7 @@ pub(super) async fn timetable_of(showtime: &Showtime, settings: &ShowtimeSetting
 
 pub(super) async fn check_change(
     sales: &SalesService,
-    showtime: &Showtime,
+    queue: &Queue,
     before: &ShowtimeSettings,
     after: &ShowtimeSettings,
 ) -> Result<(), ServiceError> {
@@ -54,7 +54,7 @@ pub(super) async fn check_change(
         return Err(out_of_bounds("offerSeconds", "expected at least a second and at most seven days"));
     }
     if after.returns_until != before.returns_until
-        && after.returns_until.is_some_and(|at| at <= now || at > showtime.starts_at())
+        && after.returns_until.is_some_and(|at| at <= now || at > queue.ends_at())
     {
         return Err(out_of_bounds("until", "expected a future time, no later than the start of the showtime"));
     }
@@ -64,7 +64,7 @@ pub(super) async fn check_change(
         if terms.until <= now {
             return Err(out_of_bounds("until", format!("{} has passed", time_text(terms.until))));
         }
-        if !sales.has_bank_account(showtime.info.organisation).await? {
+        if !sales.has_bank_account(queue.organisation()).await? {
             return Err(out_of_bounds("iban", "the seller has no bank account yet: set accountHolder and iban first"));
         }
     }
@@ -72,10 +72,10 @@ pub(super) async fn check_change(
         check_name("currentName", &after.phase_name)?;
     }
     if after.phases != before.phases {
-        check_phases(sales, showtime, after).await?;
+        check_phases(sales, queue.require_showtime()?, after).await?;
     }
     if after.windows != before.windows {
-        check_entry_windows(sales, showtime, after).await?;
+        check_entry_windows(sales, queue.require_showtime()?, after).await?;
     }
     Ok(())
 }
@@ -114,9 +114,9 @@ async fn check_entry_windows(
     Ok(())
 }
 
-pub(super) fn note_change(showtime: &Showtime, before: &SettingsView, after: &ShowtimeSettings) {
+pub(super) fn note_change(queue: &Queue, before: &SettingsView, after: &ShowtimeSettings) {
     for it in price_changes(&before.availability, &before.settings.phases, &after.phases) {
         audit_notes::price(&it.name, it.before, it.after);
     }
-    note_settings(showtime, &before.settings, after);
+    note_settings(queue, &before.settings, after);
 }

@@ -5,7 +5,7 @@ use super::precondition::{Precondition, explain_mismatch};
 use super::service::SalesService;
 use super::settings_checks::{check_change, note_change, timetable_of};
 use super::timetable::Move;
-use crate::cache::Showtime;
+use crate::cache::Queue;
 use crate::common::effects;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::{IdempotencyKey, step};
@@ -61,7 +61,7 @@ impl SalesService {
         precondition: Option<Precondition>,
         build: &BuildPatch<'_>,
     ) -> Written {
-        let (organiser, showtime) = self.ctx.get_own_queue(caller, id).await?;
+        let (organiser, queue) = self.ctx.get_own_queue(caller, id).await?;
         let mut request = key.request_id(&*self.ctx.ids, organiser.user);
         let mut attempt = 1;
         loop {
@@ -76,7 +76,7 @@ impl SalesService {
                 // Another attempt cannot help if the conflict is with what the caller expects.
                 patch.apply(before)?;
             }
-            match write(self, &showtime, request, &read, patch).boxed().await {
+            match write(self, &queue, request, &read, patch).boxed().await {
                 Err(error) if is_edit_conflict(&error) && attempt < ATTEMPTS_MAX => {}
                 Err(error) if precondition.is_some() => return Err(explain_mismatch(error)),
                 written => return written,
@@ -90,35 +90,35 @@ impl SalesService {
 /// One attempt: checks a patch, sends it, and updates whatever follows the settings.
 async fn write(
     sales: &SalesService,
-    showtime: &Showtime,
+    queue: &Queue,
     request: RequestId,
     read: &SettingsView,
     mut patch: Patch<SettingValue>,
 ) -> Written {
     let ctx = &sales.ctx;
-    let id = showtime.id();
+    let id = queue.id();
     let before = &read.settings;
     let after = Patch::new(patch.values.clone()).apply(before)?;
-    check_change(sales, showtime, before, &after).await?;
+    check_change(sales, queue, before, &after).await?;
 
     let sets_opening = patch.values.iter().any(|it| matches!(it, SettingValue::OpensAt(_)));
     let sets_pass_terms = patch.values.iter().any(is_pass_term);
-    adjust_phases(showtime, before, &after, &mut patch).await?;
+    adjust_phases(queue, before, &after, &mut patch).await?;
     if sets_pass_terms {
         store_start(ctx, id).await?;
     }
     let adjusted = Patch::new(patch.values.clone()).apply(before)?;
     let written = ctx.change_settings(id, request, SettingsChange::Showtime(patch)).await?;
-    note_change(showtime, read, &adjusted);
+    note_change(queue, read, &adjusted);
 
     let view = ctx.read_settings(id).await?;
     let stored = &view.settings;
     sales.queue.refresh_settings(id, before.gate() != after.gate()).await?;
-    if !id.is_round() && showtime.info.room.is_none() {
+    if let Some(showtime) = queue.showtime() {
         showtime.read_terms(Consistency::AppliedMin(written.index)).await?;
     }
     if sets_opening {
-        follow_opening(sales, showtime, stored).await;
+        follow_opening(sales, queue, stored).await;
     }
     if sets_pass_terms {
         relax_replaced_sales(ctx, id, stored.pass_terms()).await?;
@@ -128,7 +128,7 @@ async fn write(
 
 /// Upcoming phases follow the opening, and keep the bot challenge that the sale has, unless the patch sets them itself.
 async fn adjust_phases(
-    showtime: &Showtime,
+    queue: &Queue,
     before: &ShowtimeSettings,
     after: &ShowtimeSettings,
     patch: &mut Patch<SettingValue>,
@@ -142,7 +142,7 @@ async fn adjust_phases(
     let mut phases = before.phases.clone();
     if sets_opening {
         let opening = Move::Opening { prequeue_at: after.prequeue_at, opens_at: after.opens_at };
-        phases = timetable_of(showtime, before).await?.moved(opening).phases;
+        phases = timetable_of(queue.require_showtime()?, before).await?.moved(opening).phases;
         patch.expected.push(SettingValue::OpensAt(before.opens_at));
     }
     for gate in phases.iter_mut().filter_map(|it| it.gate.as_mut()) {
@@ -168,12 +168,12 @@ async fn store_start(ctx: &Context, id: ShowtimeId) -> Result<(), ServiceError> 
 }
 
 /// A dedicated group stays reserved until after the opening.
-async fn follow_opening(sales: &SalesService, showtime: &Showtime, settings: &ShowtimeSettings) {
-    let id = showtime.id();
+async fn follow_opening(sales: &SalesService, queue: &Queue, settings: &ShowtimeSettings) {
+    let id = queue.id();
     match id.tour() {
         Some(tour) => extend_tour_reservation(sales, tour, settings.opens_at).await,
         None => {
-            let until = KeepGroup::usual_end(sales.ctx.clock.now(), settings.opens_at, showtime.starts_at());
+            let until = KeepGroup::usual_end(sales.ctx.clock.now(), settings.opens_at, queue.ends_at());
             sales.update_group_reservation(id, Some(until)).await;
         }
     }

@@ -3,9 +3,9 @@
 use super::batches::JOB_DATES_MAX;
 use super::current_plan::{current_showtimes, read_venue_showtimes};
 use super::date_settings::DateSettings;
-use super::runs::RunService;
 use super::service::SalesService;
 use super::timetable::{Move, Timetable};
+use super::timetable_service::TimetableService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::{effects, time_zones};
 use crate::services::context::Context;
@@ -20,7 +20,7 @@ fn same_local_time(at: Timestamp, zones: [Option<&str>; 2]) -> Option<Timestamp>
     time_zones::same_local_time(at, &from, &to)
 }
 
-impl RunService {
+impl TimetableService {
     /// Makes an amendment that includes a time zone. It needs the digest of the venue whose zone is `former_zone`.
     pub(crate) async fn correct_time_zone(
         &self,

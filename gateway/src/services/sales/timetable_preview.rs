@@ -6,8 +6,8 @@ use super::draft_outline::Outline;
 use super::exclusions::Exclusion;
 use super::inheritance::{Inherited, add_replaced_types};
 use super::origin::{Origin, Target};
-use super::runs::RunService;
 use super::timetable::{Conflict, Misfit, Move, PromoEnd, Slot, Timetable};
+use super::timetable_service::TimetableService;
 use crate::common::error::ServiceError;
 use crate::common::running_time::RunningTime;
 use crate::common::time_zones;
@@ -182,7 +182,7 @@ pub(crate) struct InheritedTerms {
     pub(crate) has_own_codes: bool,
 }
 
-impl RunService {
+impl TimetableService {
     /// The conflicts in a showtime's timetable, as sentences.
     pub(crate) async fn timetable_warnings(&self, id: ShowtimeId) -> Result<Vec<String>, ServiceError> {
         let (_, timetable) = read_timetable(&self.ctx, id).await?;

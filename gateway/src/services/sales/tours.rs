@@ -43,7 +43,7 @@ impl SaleChange {
 
     /// Refuses the settings that a tour's new date takes from the rounds.
     pub(super) fn check_for_tour_date(&self) -> Result<(), ServiceError> {
-        if self.settings.clone().take_queue_part() != SalePatch::default() || self.round.is_some() {
+        if self.settings.clone().take_queue_part() != SalePatch::default() || self.beacon_round.is_some() {
             let reason = "in a tour, method, prequeueAt, opensAt, admission and beacon belong to the rounds";
             return Err(out_of_bounds("sale", reason));
         }
@@ -70,7 +70,7 @@ impl TourService {
         if tour.first_round().is_rehearsal() || tour.first_round().tour() != Some(tour) {
             return Err(no_such_showtime());
         }
-        self.ctx.cache.showtime_or_round(tour.first_round()).await?.status().await
+        self.ctx.cache.queue(tour.first_round().own_queue()).await?.require_sale()?.status().await
     }
 
     /// Like [`Self::get_tour`], for a tour of the caller's organisation, and never stale.
@@ -208,7 +208,7 @@ impl TourService {
     ) -> Result<Patch<SettingValue>, ServiceError> {
         let status = self.sales.queue.get_own_gated(caller, id).await?.status_now().await?;
         // The beacon's round follows the opening, so a change of one depends on the other.
-        let expected = match (change.settings.opens_at, &change.round) {
+        let expected = match (change.settings.opens_at, &change.beacon_round) {
             (Some(_), None) => vec![SettingValue::Beacon(read.beacon.clone())],
             (None, Some(Some(_))) => vec![SettingValue::OpensAt(read.opens_at)],
             _ => Vec::new(),

@@ -160,7 +160,7 @@ impl SessionService {
         let (AuthSource::Session(user, id), Err(_)) = (caller.via, caller.organiser()) else { return Ok(caller) };
         let group = match thing {
             ResourceId::Showtime(id) => id.group(),
-            ResourceId::Ticket(id) => id.showtime.group(),
+            ResourceId::Ticket(id) => id.queue.group(),
             ResourceId::Hold(id) => id.group(),
             ResourceId::Order(id) => id.group(),
         };

@@ -14,7 +14,6 @@ use crate::pages::shared::tour::date_allowance;
 use crate::pages::shared::view_models::{items_at, money, secs_until, total};
 use crate::services::AppState;
 use crate::services::SeatPreferences;
-use crate::services::ticket_id;
 use preferences::OfferRequest;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
@@ -25,7 +24,7 @@ use vestibule_web::views::{self, Area, BestForm, Hold, OpenSection, Row, Seat, S
 /// The page for choosing seats.
 pub(super) async fn view(
     app: &AppState,
-    context: &ShowtimeContext,
+    context: &ShowtimeContext<'_>,
     held: Option<&HoldView>,
     query: &Query,
     refused: Option<&Form>,
@@ -107,7 +106,7 @@ pub(super) async fn view(
     if let Some(asked) = OfferRequest::of(query) {
         offer = Some(offer::offer(app, context, max_seats, asked, query).await?);
     }
-    let queue = ticket.map_or(context.showtime.id(), |ticket| ticket.showtime);
+    let queue = ticket.map_or(context.showtime.id(), |ticket| ticket.queue.showtime());
     Ok(Seats {
         show: context.show.clone(),
         venue: context.showtime.info.venue.to_string(),
@@ -136,7 +135,7 @@ pub(super) async fn view(
         limit_spans_dates: allowance.spans_dates,
         bought: allowance.taken.saturating_sub(in_hold),
         offer,
-        ticket: ticket.map(|ticket| ticket_id(ticket).to_string()),
+        ticket: ticket.map(|ticket| ticket.id().to_string()),
         round: queue.is_round().then(|| queue.to_string()),
         extension_seconds: status.sale.admission.session_ttl.0 / 1_000,
         behind_stage: section_behind_stage(&context.showtime, context.cached_event.as_deref()),
@@ -156,7 +155,7 @@ fn search_query(best: &BestForm) -> String {
 }
 
 fn row_seat(
-    context: &ShowtimeContext,
+    context: &ShowtimeContext<'_>,
     seats: &SeatsView,
     held: Option<&HoldView>,
     id: usize,
@@ -180,7 +179,7 @@ fn row_seat(
 }
 
 /// The visitor's hold, at these prices.
-pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView, prices: &PriceList) -> Hold {
+pub(super) fn hold_view(context: &ShowtimeContext<'_>, hold: &HoldView, prices: &PriceList) -> Hold {
     let items = items_at(prices, &hold.places, Some(hold.hold), &context.showtime);
     Hold {
         hold: hold.hold.to_string(),

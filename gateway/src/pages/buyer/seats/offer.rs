@@ -12,7 +12,7 @@ use vestibule_web::views::{OfferReason, SeatOffer};
 /// Finds seats to suggest.
 pub(super) async fn offer(
     app: &AppState,
-    context: &ShowtimeContext,
+    context: &ShowtimeContext<'_>,
     max_seats: u32,
     asked: OfferRequest,
     query: &Query,

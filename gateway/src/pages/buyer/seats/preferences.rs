@@ -52,7 +52,7 @@ pub(in crate::pages) fn path_after(id: ShowtimeId, form: &Form, asked: Option<Of
 
 /// Prefills the search form with the submitted preferences, or else to match the seats in the basket.
 pub(super) fn search_form(
-    context: &ShowtimeContext,
+    context: &ShowtimeContext<'_>,
     query: &Query,
     refused: Option<&Form>,
     max_seats: u32,

@@ -13,7 +13,7 @@ use vestibule_web::views::{BandAmounts, LivePrices, PriceGroup};
 pub(in crate::pages) const CHANGED_PARAM: &str = "new-prices";
 
 /// The prices for this visitor. A hold keeps its original prices, even for seats added later.
-pub(super) fn prices_for(context: &ShowtimeContext, held: Option<&HoldView>) -> Vec<PriceGroup> {
+pub(super) fn prices_for(context: &ShowtimeContext<'_>, held: Option<&HoldView>) -> Vec<PriceGroup> {
     let mut groups = current_prices(&context.status);
     if let Some(hold) = held {
         let terms = context.showtime.terms();
@@ -24,7 +24,7 @@ pub(super) fn prices_for(context: &ShowtimeContext, held: Option<&HoldView>) -> 
     groups
 }
 
-pub(super) fn live_prices(context: &ShowtimeContext, held: Option<&HoldView>, query: &Query) -> LivePrices {
+pub(super) fn live_prices(context: &ShowtimeContext<'_>, held: Option<&HoldView>, query: &Query) -> LivePrices {
     let status = &context.status;
     let terms = context.showtime.terms();
     let kept = held.map(|hold| terms.prices_of(hold.hold));

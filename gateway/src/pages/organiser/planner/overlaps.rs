@@ -54,7 +54,7 @@ fn inherited_view(context: &PlannerContext, terms: &InheritedTerms, is_copy: boo
 
 /// Adds what a copy keeps of its original, and the times of any draft that do not fit.
 pub(super) async fn add_inherited(context: &PlannerContext, review: &mut ReviewStep) -> Result<(), Problem> {
-    let terms = Box::pin(context.app.runs.preview_draft(&context.outline, None)).await?;
+    let terms = Box::pin(context.app.timetables.preview_draft(&context.outline, None)).await?;
     let view = inherited_view(context, &terms, context.outline.original.is_some());
     review.inherited = (!view.exclusions.is_empty() || !view.rows.is_empty()).then_some(view);
     Ok(())
@@ -74,12 +74,14 @@ pub(super) async fn add_overlaps(context: &PlannerContext, review: &mut ReviewSt
         }
         // Skip a showtime that is still being created.
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
-        if let Ok(terms) = Box::pin(app.runs.preview_draft(outline, Some(record.showtime))).await {
+        if let Ok(terms) = Box::pin(app.timetables.preview_draft(outline, Some(record.showtime))).await {
             review.replacements.insert(record.showtime.to_string(), inherited_view(context, &terms, false));
         }
         let cached_event = app.ctx.cached_event(record.event).await.ok();
         let figures = match showtime.status().await {
-            Ok(status) => sale_stats(app, context.caller, &showtime, cached_event.as_deref(), &status).await.ok(),
+            Ok(status) => {
+                sale_stats(app, context.caller, &showtime.queue(), cached_event.as_deref(), &status).await.ok()
+            }
             Err(_) => None,
         };
         review.overlaps.push(ShowtimeListRow {

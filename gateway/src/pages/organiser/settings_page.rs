@@ -1,4 +1,4 @@
-//! What the pages for phases, entry days and other dates share.
+//! What the pages for a performance's settings share: their frame, their form's values and the price bands.
 
 use super::cancelled;
 use crate::cache::{CachedEvent, Showtime};
@@ -41,7 +41,7 @@ pub(super) fn price_bands(showtime: &Showtime) -> Vec<PriceBand> {
 }
 
 /// Renders the page that `build` makes from the header and the form, unless the performance is cancelled.
-pub(super) async fn render_run_page<V: PageView>(
+pub(super) async fn render_settings_page<V: PageView>(
     mut visit: Visit,
     showtime: &Arc<Showtime>,
     event: &CachedEvent,

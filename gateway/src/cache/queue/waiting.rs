@@ -1,10 +1,11 @@
 //! The parts of the public status that let a browser wait without loading its page again.
 
-use super::Showtime;
+use super::QueueData;
+use crate::cache::showtime::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
 use vestibule_engine::{GetDraw, SaleStatus, ShowtimeView, codec, fingerprint};
 
-impl Showtime {
+impl QueueData {
     /// The seed of the draw, as of log index `index`. A draw always changes the state or the entrants, so only then is it read.
     pub(super) async fn draw_seed(
         &self,
@@ -20,27 +21,25 @@ impl Showtime {
         {
             return Ok(known.draw_seed);
         }
-        let found = self.cluster.find(GetDraw(self.id()), index).await?;
+        let found = self.cluster.find(GetDraw(self.id), index).await?;
         Ok(found.ok_or_else(no_such_showtime)?.bundle.map(|bundle| bundle.seed))
     }
+}
 
-    /// A hash of what the waiting page shows, but its script cannot update from the status.
-    pub(super) fn details_version(&self, view: &ShowtimeView, history: u64) -> u32 {
-        let sale = &view.sale;
-        if self.id().is_round() {
-            // The script lists a tour's dates itself, so that neither a new date nor a sell-out reloads a page.
-            return fingerprint(&[&codec::encode(&(history, sale.method, sale.admission.claim_ttl))]) as u32;
-        }
-        let categories = &view.availability;
-        let left: usize = categories.iter().map(|counts| counts.available as usize).sum();
-        let is_sold_out = left == 0 && categories.iter().all(|counts| counts.held == 0);
-        let is_only_accessible = (1..=self.layout.accessible.len()).contains(&left) && self.has_only_accessible();
-        // A room's start is the end of its run, which no page shows.
-        let starts_at = self.info.room.is_none().then(|| self.starts_at());
-        let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, starts_at);
-        let stock = (is_sold_out, is_only_accessible, sale.waitlist.then_some(left == 0));
-        fingerprint(&[&codec::encode(&(history, terms, stock))]) as u32
-    }
+/// A hash of what the waiting page shows, but its script cannot update from the status.
+pub(super) fn details_version(view: &ShowtimeView, history: u64, showtime: Option<&Showtime>) -> u32 {
+    let sale = &view.sale;
+    let Some(showtime) = showtime else {
+        // The script lists a tour's dates itself, so that neither a new date nor a sell-out reloads a page.
+        return fingerprint(&[&codec::encode(&(history, sale.method, sale.admission.claim_ttl))]) as u32;
+    };
+    let categories = &view.availability;
+    let left: usize = categories.iter().map(|counts| counts.available as usize).sum();
+    let is_sold_out = left == 0 && categories.iter().all(|counts| counts.held == 0);
+    let is_only_accessible = (1..=showtime.layout.accessible.len()).contains(&left) && showtime.has_only_accessible();
+    let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, Some(showtime.starts_at()));
+    let stock = (is_sold_out, is_only_accessible, sale.waitlist.then_some(left == 0));
+    fingerprint(&[&codec::encode(&(history, terms, stock))]) as u32
 }
 
 /// A hash of the prices, phases and entry rule, which the script updates from the status. Some change without an event.

@@ -1,18 +1,15 @@
 //! What the cache knows about the tour of a round or a date. The shard has its state, and the directory its listing.
 
-use super::mutable_details::WAIT_MAX;
-use super::{Showtime, Status};
+use super::schedule::WAIT_MAX;
+use super::{QueueData, Status};
 use crate::common::error::ServiceError;
 use std::sync::Arc;
 use vestibule_api::convert::tours::dates_on_sale;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BallotStatus, DateStatus, GetTour, GroupId, Millis, QueueState, RoundStatus, SaleStatus, ShowtimeId,
-    ShowtimeSchedule, ShowtimeState, TourDate, TourListing, TourStatus,
+    BallotStatus, DateStatus, GetTour, GroupId, QueueId, QueueState, RoundStatus, SaleStatus, TourDate, TourListing,
+    TourStatus,
 };
-
-/// How long the queue tickets of a round last while its tour has no date.
-const UNDATED_TICKET_TTL: Millis = Millis::from_secs(30 * 24 * 60 * 60);
 
 impl Status {
     pub(crate) fn tour(&self) -> Option<&TourStatus> {
@@ -29,17 +26,17 @@ impl Status {
         self.tour().zip(self.tour_listing()).into_iter().flat_map(|(tour, listing)| dates_on_sale(tour, listing))
     }
 
-    /// The showtime whose queue this status shows: the current round for a tour's date.
-    pub(crate) fn queue(&self) -> ShowtimeId {
+    /// The queue that this status shows: that of the current round for a tour's date.
+    pub(crate) fn queue(&self) -> QueueId {
         match self.tour() {
-            Some(tour) if !self.view.showtime.is_round() => tour.current_round,
-            _ => self.view.showtime,
+            Some(tour) if !self.view.showtime.is_round() => tour.current_round.own_queue(),
+            _ => self.view.showtime.own_queue(),
         }
     }
 
     /// The round whose queue this status shows.
     pub(crate) fn round(&self) -> Option<&RoundStatus> {
-        self.tour()?.rounds.iter().find(|it| it.round == self.queue())
+        self.tour()?.rounds.iter().find(|it| it.round == self.queue().showtime())
     }
 
     pub(crate) fn ballot(&self) -> Option<BallotStatus> {
@@ -52,13 +49,15 @@ impl Status {
     }
 
     /// Whether this round has closed for good. Its winners can still use their turns.
-    pub(crate) fn is_superseded(&self, round: ShowtimeId) -> bool {
-        self.tour().is_some_and(|tour| tour.rounds.iter().any(|it| it.round == round && it.is_superseded))
+    pub(crate) fn is_superseded(&self, round: QueueId) -> bool {
+        self.tour().is_some_and(|tour| tour.rounds.iter().any(|it| it.round == round.showtime() && it.is_superseded))
     }
 
     /// Whether buyers who were called in this queue can use their turns.
     pub(crate) fn has_live_turns(&self) -> bool {
-        self.view.state != QueueState::Closed || self.is_past_round() || self.is_superseded(self.view.showtime)
+        self.view.state != QueueState::Closed
+            || self.is_past_round()
+            || self.is_superseded(self.view.showtime.own_queue())
     }
 
     /// Whether the tour has dates, but the sale of each has ended or was cancelled.
@@ -69,19 +68,15 @@ impl Status {
 
     /// Whether this is a closed round, and the sale goes on in another.
     pub(crate) fn is_past_round(&self) -> bool {
-        self.view.state == QueueState::Closed && self.tour().is_some_and(|tour| tour.current_round != self.queue())
+        self.view.state == QueueState::Closed
+            && self.tour().is_some_and(|tour| tour.current_round != self.queue().showtime())
     }
 }
 
-impl Showtime {
-    /// Whether this is a round that does not stand for exactly one date, so that pages show no date or venue for it.
-    pub(crate) fn is_undated_round(&self) -> bool {
-        self.id().is_round() && self.listing.lock().as_deref().is_none_or(|it| current_dates(it).count() != 1)
-    }
-
-    pub(super) async fn read_listing(&self, consistency: Consistency) -> Result<(), ServiceError> {
-        if let Some(tour) = self.id().tour()
-            && !self.id().is_rehearsal()
+impl QueueData {
+    pub(in crate::cache) async fn read_listing(&self, consistency: Consistency) -> Result<(), ServiceError> {
+        if let Some(tour) = self.id.tour()
+            && !self.id.is_rehearsal()
             && let Some(listing) = self.cluster.ask(GetTour(tour), consistency).await?
         {
             let mut known = self.listing.lock();
@@ -104,16 +99,4 @@ impl Showtime {
         let _ = tokio::time::timeout(WAIT_MAX, self.read_listing(Consistency::Linearizable)).await;
         self.listing.lock().clone()
     }
-
-    /// A round has the venue of its first date. It starts with the last, since queue tickets are valid until the start.
-    pub(super) fn round_schedule(&self) -> Option<Box<ShowtimeSchedule>> {
-        let listing = self.listing.lock().clone()?;
-        let venue = current_dates(&listing).next().map_or_else(|| self.schedule().venue.clone(), |it| it.venue.clone());
-        let starts_at = current_dates(&listing).last().map_or(self.clock.now() + UNDATED_TICKET_TTL, |it| it.starts_at);
-        Some(Box::new(ShowtimeSchedule { starts_at, moved: None, venue }))
-    }
-}
-
-fn current_dates(listing: &TourListing) -> impl Iterator<Item = &TourDate> {
-    listing.dates.iter().filter(|date| date.state != ShowtimeState::Archived)
 }

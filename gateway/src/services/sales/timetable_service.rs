@@ -1,4 +1,4 @@
-//! The service for runs, presales and festivals.
+//! [`TimetableService`], and the dates that a weekly rule adds to a draft.
 
 use super::draft_outline::WeeklyRule;
 use super::service::SalesService;
@@ -10,13 +10,13 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::ShowtimeId;
 
-/// Changes that span several dates, or follow a schedule.
-pub(crate) struct RunService {
+/// The times of drafts and performances: repeated dates, previews of a changed time, and corrections of a time zone.
+pub(crate) struct TimetableService {
     pub(super) ctx: Arc<Context>,
     pub(super) sales: Arc<SalesService>,
 }
 
-impl RunService {
+impl TimetableService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, sales: &Arc<SalesService>) -> Self {
         Self { ctx: Arc::clone(ctx), sales: Arc::clone(sales) }
     }
