@@ -121,6 +121,7 @@ codes! {
     409 TransfersNotAllowed "transfers_not_allowed" "The organiser does not allow transfers, or not yet.";
     409 CodesWithheld "codes_withheld" "The entry codes appear only shortly before the start.";
     409 BallotDrawn "ballot_drawn" "The ballot has been drawn, and takes no more entries.";
+    409 BallotWithoutDates "ballot_without_dates" "The ballot has no date on sale, and takes no entries.";
     409 TooManyTransfers "too_many_transfers" "A pass can be sent at most ten times.";
     409 ReturnsNotAllowed "returns_not_allowed" "The organiser does not allow returns.";
     409 ReturnsClosed "returns_closed" "The deadline for returns has passed.";

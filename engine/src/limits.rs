@@ -38,7 +38,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "links of the order" => crate::LINK_RENEWALS_MAX.into(),
         "members" => roster::MEMBERS_MAX,
         "unsubscribed addresses" => crate::identity_store::suppression::SUPPRESSIONS_MAX,
-        "messages to ticket holders" => crate::MESSAGES_MAX,
+        "messages to ticket holders" | "messages to entrants" => crate::MESSAGES_MAX,
         "nodes" => bounds.nodes_max,
         // This many beyond the sale's seat limit per buyer.
         "orders of the buyer" => bounds.spare_orders_max,

@@ -229,6 +229,15 @@ pub struct Rules {
     pub repeats_confirmations: bool,
     /// Registrations and changes of address have their own email quota, apart from magic links and password resets.
     pub separates_email_quotas: bool,
+    /// A ballot's entrants are told of their entry, a moved draw and a cancelled date.
+    pub informs_entrants: bool,
+    /// A ballot without a chosen end ends when its last date starts. It takes entries only while a date is on sale, and
+    /// shows no deadline after the end of the dates' sale.
+    pub ballots_follow_dates: bool,
+    /// A ballot has its own queue message. Without this rule it shares that of its tour.
+    pub ballots_have_messages: bool,
+    /// Another account can enter a ballot with the address of a closed one.
+    pub frees_entrants_addresses: bool,
     /// Reserved wheelchair spaces, and the places that a ballot has promised to its winners, are not open to other buyers.
     pub checks_supply: bool,
     /// A cancellation releases the showtime's baskets, and its places stop counting against a tour's limit at once.
@@ -339,6 +348,10 @@ impl Rules {
             corrects_unconfirmed_addresses: is_seventh,
             repeats_confirmations: is_seventh,
             separates_email_quotas: is_seventh,
+            informs_entrants: is_seventh,
+            ballots_follow_dates: is_seventh,
+            ballots_have_messages: is_seventh,
+            frees_entrants_addresses: is_seventh,
             checks_supply: is_seventh,
             releases_cancelled_baskets: is_seventh,
             ranks_waitlists: is_seventh,

@@ -112,6 +112,7 @@ impl Code {
                 Denial::HasPlace => Self::HasPlace,
                 Denial::SharedCodeUsedUp => Self::SharedCodeUsedUp,
                 Denial::BallotDrawn => Self::BallotDrawn,
+                Denial::BallotWithoutDates => Self::BallotWithoutDates,
             },
         }
     }

@@ -48,7 +48,13 @@ endpoints!(
             .returns(201, "A new ticket")
             .returns(200, "The buyer's existing ticket")
             .errors(&[Code::WrongQueueState, Code::NoLine, Code::SaleRejects, Code::QueueFull])
-            .errors(&[Code::NotEligible, Code::AlreadyUsed, Code::HasPlace, Code::BallotDrawn]);
+            .errors(&[
+                Code::NotEligible,
+                Code::AlreadyUsed,
+                Code::HasPlace,
+                Code::BallotDrawn,
+                Code::BallotWithoutDates,
+            ]);
 
     /// Returns the status of a queue ticket.
     ///

@@ -124,6 +124,8 @@ pub enum TourChange {
     StopWaiting(ShowtimeId),
     /// Sets or removes a round's cap. Buyers keep the places that are above a lowered cap. Needs level 7.
     SetCap(crate::QueueId, Option<crate::RoundCap>),
+    /// Emails a ballot's entrants, at most [`MESSAGES_MAX`](crate::MESSAGES_MAX) times. Requires level 7.
+    WriteToEntrants(crate::QueueId, crate::EntrantMessage),
 }
 
 /// Assigns the id and the group of a tour without dates. Returns [`Outcome::TourCreated`](crate::Outcome::TourCreated).

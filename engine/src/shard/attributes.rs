@@ -73,6 +73,8 @@ attributes! {
         cap: Option<crate::RoundCap>,
         /// When the next batch of a cancelled showtime's baskets is released.
         baskets_due: Option<Timestamp>,
+        /// The end that a ballot took from its last date. It no longer counts once staff have chosen another.
+        default_end: Option<Timestamp>,
     }
 }
 

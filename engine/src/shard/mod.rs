@@ -262,6 +262,9 @@ impl Shard {
         if rules.checks_supply && !before.checks_supply {
             self.start_checking_supply();
         }
+        if rules.ballots_follow_dates && !before.ballots_follow_dates {
+            self.start_following_dates(events);
+        }
         // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
         if level_before < 3 && rules != before {
             for id in self.showtimes.keys().copied().collect::<Vec<_>>() {

@@ -144,7 +144,10 @@ impl Shard {
                 ShardAnswer::Receipt(of(showtime).and_then(|showtime| showtime.queue.receipt(*number)).map(Box::new))
             }
             &ShardQuery::LeadBookers(id, from) => ShardAnswer::LeadBookers(self.lead_bookers(id, from)),
-            &ShardQuery::BallotEntry(ticket) => ShardAnswer::BallotEntry(self.ballot_entry(ticket).map(Box::new)),
+            &ShardQuery::BallotEntry(ticket) => {
+                ShardAnswer::BallotEntry(self.ballot_entry(ticket).map(|entry| Box::new(entry.into())))
+            }
+            &ShardQuery::Entrant(ticket) => ShardAnswer::Entrant(self.ballot_entry(ticket).map(Box::new)),
             &ShardQuery::Passes { showtime, from } => ShardAnswer::Passes(self.pass_page(showtime, from)),
             ShardQuery::PricingOptions(id) => ShardAnswer::PricingOptions(self.pricing_options(*id).map(Box::new)),
             ShardQuery::PromoCodes(id) => ShardAnswer::PromoCodes(self.promo_codes(*id)),
@@ -286,10 +289,13 @@ impl Shard {
             ahead,
             eta_secs: if standing == TicketStanding::Waiting { ahead.and_then(eta) } else { None },
             claim_by: match standing {
-                TicketStanding::Called { claim_by, .. } if !is_closed => Some(claim_by),
+                TicketStanding::Called { claim_by, .. } if !is_closed => Some(self.usable_until(showtime, claim_by)),
                 _ => None,
             },
-            session_expires_at: if let TicketStanding::Shopping { until } = standing { Some(until) } else { None },
+            session_expires_at: match standing {
+                TicketStanding::Shopping { until } => Some(self.usable_until(showtime, until)),
+                _ => None,
+            },
         }
     }
 

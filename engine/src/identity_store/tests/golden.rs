@@ -52,7 +52,7 @@ let erasure = Erasure::Account(user);
     (0..2).for_each(|version| _ = bench.staff(StaffCommand::RotateKeys(key_rotation(version, Some(Millis(7))))).unwrap());
     let lines = [
         bench.machine.rows().iter().filter(|row| (0x27..=0x2b).contains(&row.key[0])).map(row_line).collect(),
-        { use Denial::*; format_all_variants([Credentials, SessionOver, TooOften(at), Taken, LastSignInMethod, LastAdmin, OtherAddress, Closed, NotEligible, NoSuchCode, Used, HasPlace, SharedCodeUsedUp, BallotDrawn]) },
+        { use Denial::*; format_all_variants([Credentials, SessionOver, TooOften(at), Taken, LastSignInMethod, LastAdmin, OtherAddress, Closed, NotEligible, NoSuchCode, Used, HasPlace, SharedCodeUsedUp, BallotDrawn, BallotWithoutDates]) },
         { use Purpose::*; format_all_variants([Confirm, SignIn, Reset, Move, Grant]) },
         format_all_variants([AuthLevel::Half, AuthLevel::Single, AuthLevel::Double]),
         format_all_variants([Origin::Typed(text(), hash()), Origin::Invited(text(), hash()), Origin::Login(login())]),
@@ -78,7 +78,7 @@ let erasure = Erasure::Account(user);
             Register(args), Change(user, AccountChange::Close), Address(key, AddressStep::Try), SetGate(show, gate.clone()), AddCodes(show, vec![7]),
             Qualify { showtime: show, user, credentials: shown, joins: false }, Adopt { former: user, heir: UserId(7), showtimes: vec![show] },
             Erase(organisation, exact, at), Forget(show, ErasureLevel::All, 7), WithdrawCodes(show, vec![7]), Notify(key, AccountNotice::Changed(user, SecurityChange::Password)),
-            ReleaseCode(show, 7), RevokeCode(show, 7), SetSharedCode(show, Some(crate::SharedCode { text: text(), fingerprint: 7, orders_max: Some(8) })),
+            ReleaseCode(show, 7), RevokeCode(show, 7), SetSharedCode(show, Some(crate::SharedCode { text: text(), fingerprint: 7, orders_max: Some(8) })), WithdrawEntries(user),
         ]) },
         { use IdentityQuery::*; format_all_variants([Account(user), Address(key), Gate(show), Acting(user, ResourceId::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![organisation]), UnusedCodes(show, 7, 8), AccountDetails(user), AccessCode(show, 7), SharedCode(show)]) },
         { use IdentityAnswer::*; format_all_variants([

@@ -436,6 +436,9 @@ impl ShardCommand {
             Self::ChangeTour(args) if matches!(args.change, crate::TourChange::SetCap(..)) => {
                 (Sender::Any, Needs::level(7))
             }
+            Self::ChangeTour(args) if matches!(args.change, crate::TourChange::WriteToEntrants(..)) => {
+                (Sender::Any, Needs::level(7))
+            }
             Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
             Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
             Self::ChangeSettings(_) | Self::BookSeparateTransfer(_) | Self::RequestWheelchairSpace(_) => {

@@ -113,6 +113,7 @@ impl Event {
             Self::ShowtimeRestored { .. } => "showtimes.restored",
             Self::ClaimsExtended { .. } => "queue.claims.extended",
             Self::BallotEnded { .. } => "queue.ballot.ended",
+            Self::EntrantsInformed { .. } => "queue.ballot.news",
             Self::TicketsReleased { .. } => "orders.tickets.released",
             Self::TransferredPassReleased { .. } => "passes.transferred.released",
             Self::AccountNotified { .. } => "accounts.notified",

@@ -712,4 +712,13 @@ pub enum Event {
         /// The number of the accepted transfer.
         transfer: u32,
     },
+    /// `queue.ballot.news`: a ballot's entrants are told something. There is one event for each batch of entries.
+    EntrantsInformed {
+        /// The first entry.
+        from: TicketNumber,
+        /// The last entry, inclusive.
+        to: TicketNumber,
+        /// What they are told.
+        news: crate::BallotNews,
+    },
 }

@@ -176,6 +176,9 @@ pub enum IdentityCommand {
     /// Sets or removes the shared code. Buyers who entered an earlier one count as having entered this one, and cannot
     /// order while the sale needs a code and has no shared one. Requires level 6.
     SetSharedCode(ShowtimeId, Option<SharedCode>),
+    /// Withdraws a closed account from all ballots of the shard, and lets another account enter with its address.
+    /// Idempotent. Requires level 7.
+    WithdrawEntries(UserId),
 }
 
 impl IdentityCommand {
@@ -184,6 +187,7 @@ impl IdentityCommand {
             self,
             Self::Notify(_, crate::AccountNotice::KeysNeedReview(_) | crate::AccountNotice::RoomEnded(..))
                 | Self::Change(_, AccountChange::PatchPreferences(_))
+                | Self::WithdrawEntries(_)
         )
     }
 

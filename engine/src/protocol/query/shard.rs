@@ -354,9 +354,8 @@ queries! {
         OrderPasses(id: OrderId);
         /// The names that a showtime's doors check, from a cursor that starts at 0.
         LeadBookers(id: ShowtimeId, from: u64) as GetLeadBookers in id.group() => LeadBookers: crate::LeadBookerPage;
-        /// One entry of a ballot.
-        BallotEntry(ticket: crate::TicketId) as GetBallotEntry in ticket.queue.showtime().group()
-            => BallotEntry: Option<Box<crate::BallotEntry>>;
+        /// Superseded.
+        BallotEntry(ticket: crate::TicketId);
         /// The sales and rounds that are scheduled to open by this time, and have not.
         Openings(until: Timestamp) as GetOpenings => Openings: Vec<crate::Opening>;
         /// Like [`GetOrdersByKey`], but only the paid orders of coming performances whose entry codes are still those
@@ -396,6 +395,9 @@ queries! {
         /// Everything public about a sale, with its prices at this time.
         SaleStatus(id: ShowtimeId, now: Timestamp) as GetPublicStatus in id.group()
             => SaleStatus: Option<Box<crate::PublicStatus>>;
+        /// One entry of a ballot.
+        Entrant(ticket: crate::TicketId) as GetBallotEntry in ticket.queue.group()
+            => Entrant: Option<Box<crate::BallotEntry>>;
     }
 }
 
@@ -659,7 +661,7 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::LeadBookers`]. It is empty unless the terms say that the doors check names.
     LeadBookers(crate::LeadBookerPage),
     /// The answer to [`ShardQuery::BallotEntry`].
-    BallotEntry(Option<Box<crate::BallotEntry>>),
+    BallotEntry(Option<Box<crate::FormerBallotEntry>>),
     /// The answer to [`ShardQuery::Openings`], earliest first, 1,000 at most.
     Openings(Vec<crate::Opening>),
     /// The answer to [`ShardQuery::Channels`], sorted.
@@ -684,4 +686,6 @@ pub enum ShardAnswer {
     EndedWaitlistEntry(Option<Box<crate::EndedWaitlistEntry>>),
     /// The answer to [`ShardQuery::SaleStatus`].
     SaleStatus(Option<Box<crate::PublicStatus>>),
+    /// The answer to [`ShardQuery::Entrant`].
+    Entrant(Option<Box<crate::BallotEntry>>),
 }

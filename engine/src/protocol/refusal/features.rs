@@ -50,6 +50,9 @@ pub enum Denial {
     /// Entry to a ballot ends at its draw.
     #[error("the ballot has been drawn, and takes no more entries")]
     BallotDrawn,
+    /// A ballot takes entries only while a date is on sale.
+    #[error("the ballot has no date on sale, and takes no entries")]
+    BallotWithoutDates,
 }
 
 /// Why a sale cannot be voided, or seats cannot be exchanged.

@@ -137,7 +137,7 @@ impl Shard {
     }
 
     /// Removes the qualification of a code's former holder.
-    pub(super) fn disqualify(&mut self, id: QueueId, holder: UserId) {
+    pub(in crate::shard) fn disqualify(&mut self, id: QueueId, holder: UserId) {
         for (sale, user) in self.ids_of_holder(id, holder) {
             self.identity.passed.remove(key(sale, user.0));
         }

@@ -105,7 +105,11 @@ impl Shard {
         }
         if let Some(other) = other {
             let may_move = is_invited && self.state.rules().moves_unused_codes;
-            if !may_move || self.use_by_holder(queue, other).is_in_use() {
+            // An account's withdrawal removes its record, but cannot find the claim of an address that it has changed.
+            let is_freed = self.state.rules().frees_entrants_addresses
+                && self.ballot(queue.showtime()).is_some()
+                && !self.has_gate_record(queue, other);
+            if !is_freed && (!may_move || self.use_by_holder(queue, other).is_in_use()) {
                 return Err(Denial::Used.into());
             }
         }
@@ -134,6 +138,11 @@ impl Shard {
         let has_passed = self.identity.linked_ids(user).any(|one| self.has_passed(id, one));
         let is_used_up = self.depends_on_shared_code(id, user) && self.require_shared_code_available(id).is_err();
         if has_passed && !is_used_up { Ok(()) } else { Err(Denial::NotEligible) }
+    }
+
+    /// Whether this one id has passed any version of the gate.
+    pub(in crate::shard) fn has_gate_record(&self, id: QueueId, user: UserId) -> bool {
+        self.identity.passed.contains_key(&key(id, user.0))
     }
 
     /// Whether this one id has passed the current version of the gate.

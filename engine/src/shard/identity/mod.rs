@@ -102,6 +102,7 @@ impl Shard {
             IdentityCommand::Erase(organisation, address, until) => {
                 Ok(self.erase(organisation, address, until, events))
             }
+            IdentityCommand::WithdrawEntries(user) => Ok(self.withdraw_entries(user, events)),
             IdentityCommand::Forget(showtime, what, from) => self.forget(showtime, what, from),
             IdentityCommand::Register(_)
             | IdentityCommand::Change(..)

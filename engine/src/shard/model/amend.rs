@@ -50,6 +50,8 @@ impl Model {
             }
             self.begin_waitlist_notice(id);
             self.emit_for(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
+            self.announce_cancelled_date(id);
+            self.update_ballot_ends(Some(id));
             if was_closed && self.level >= 7 {
                 self.end_waiting(id);
             }

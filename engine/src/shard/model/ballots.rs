@@ -2,6 +2,7 @@
 
 use super::Model;
 use super::show::ModelTicketState;
+use super::validation::{bounds, check_text_len};
 use crate::*;
 use std::collections::BTreeSet;
 
@@ -11,6 +12,8 @@ pub(crate) struct ModelBallot {
     /// The positions of the winners whose invitations wait for a relay.
     pub(crate) unsent: BTreeSet<u64>,
     pub(crate) undeliverable: u64,
+    /// The end that it last took from its dates.
+    pub(super) default_end: Option<Timestamp>,
 }
 
 impl Model {
@@ -77,12 +80,121 @@ impl Model {
         self.emit_for(id, event);
     }
 
-    pub(super) fn announce_ballot_end(&mut self, id: ShowtimeId) {
+    fn emit_for_entries(&mut self, id: ShowtimeId, event: impl Fn(TicketNumber, TicketNumber) -> Event) {
         if self.ballots.contains_key(&id) {
             let entries = Vec::from_iter((1..=self.shows[&id].tickets.len() as u64).map(TicketNumber));
             for batch in entries.chunks(self.bounds.ended_per_step) {
-                self.emit_for(id, Event::BallotEnded { from: batch[0], to: batch[batch.len() - 1] });
+                self.emit_for(id, event(batch[0], batch[batch.len() - 1]));
             }
         }
+    }
+
+    pub(super) fn announce_ballot_end(&mut self, id: ShowtimeId) {
+        self.emit_for_entries(id, |from, to| Event::BallotEnded { from, to });
+    }
+
+    /// Whether this is a ballot under the rules of level 7.
+    pub(super) fn is_level_7_ballot(&self, id: ShowtimeId) -> bool {
+        self.level >= 7 && self.ballots.contains_key(&id)
+    }
+
+    pub(super) fn inform_entrants(&mut self, id: ShowtimeId, news: BallotNews) {
+        if self.is_level_7_ballot(id) {
+            self.emit_for_entries(id, |from, to| Event::EntrantsInformed { from, to, news });
+        }
+    }
+
+    pub(super) fn announce_cancelled_date(&mut self, date: ShowtimeId) {
+        if date.is_round() || self.jobs.replaced.contains(&date) {
+            return;
+        }
+        for id in self.tour_of(date).map(|tour| self.rounds(tour)).unwrap_or_default() {
+            if self.shows[&id].state != QueueState::Closed || self.shows[&id].active() > 0 {
+                self.inform_entrants(id, BallotNews::DateCancelled(date));
+            }
+        }
+    }
+
+    pub(super) fn write_to_entrants(
+        &mut self,
+        tour: TourId,
+        id: ShowtimeId,
+        message: &EntrantMessage,
+    ) -> Result<Outcome, Refusal> {
+        check_text_len("subject", &message.subject, 1, 150)?;
+        check_text_len("text", &message.text, 1, 5_000)?;
+        self.ballot_mut(tour, id)?;
+        if self.shows[&id].tickets.is_empty() {
+            return Err(bounds("to", "nobody has entered the ballot"));
+        }
+        let stored = HolderMessage { at: self.now, subject: message.subject.clone(), text: message.text.clone() };
+        let notifications = &mut self.show_mut(id).notifications;
+        let index = notifications.messages.len() as u32;
+        if index == 20 {
+            return Err(Refusal::AtCapacity { what: "messages to entrants".into() });
+        }
+        notifications.messages.push(stored);
+        notifications.recipients.push(None);
+        self.inform_entrants(id, BallotNews::Message(index, message.group));
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn withdraw_entries(&mut self, account: UserId) -> Outcome {
+        let users = self.with_merged_guests(account);
+        for id in self.ballots.keys().copied().collect::<Vec<_>>() {
+            if users.iter().all(|user| !self.identity.passed.contains_key(&(id, user.0))) {
+                continue;
+            }
+            for &user in &users {
+                if self.shows[&id].has_queue_position(user) {
+                    let ticket = TicketNumber(self.shows[&id].last_ticket(user).unwrap().0);
+                    self.leave(&LeaveQueue { showtime: id, user, ticket }).unwrap();
+                }
+            }
+            self.disqualify(id, account);
+        }
+        Outcome::Done
+    }
+
+    /// The start of the last date that will take place, or else the present end, or else the last start of all.
+    fn default_end(&self, id: ShowtimeId) -> Option<Timestamp> {
+        let sale = &self.shows[&id].sale;
+        let dates = self.dates(id.tour().unwrap());
+        let start = |date: &ShowtimeId| Some(self.shows[date].notifications.start.as_ref()?.starts_at);
+        let is_planned =
+            |date: &&ShowtimeId| self.shows[*date].cancellation.is_none() && !self.jobs.replaced.contains(*date);
+        let planned = dates.iter().filter(is_planned).filter_map(start).max();
+        let last = planned.or(sale.closes_at).or(dates.iter().filter_map(start).max())?;
+        [Some(last), sale.prequeue_at, sale.opens_at].into_iter().flatten().max()
+    }
+
+    /// Updates the live ballots in the tour of a changed showtime or, when the level is raised, in all tours.
+    pub(super) fn update_ballot_ends(&mut self, changed: Option<ShowtimeId>) {
+        for id in self.ballots.keys().copied().collect::<Vec<_>>() {
+            let is_concerned = changed.is_none_or(|it| it.tour() == id.tour());
+            if self.level < 7 || !is_concerned || self.shows[&id].state == QueueState::Closed {
+                continue;
+            }
+            let before = self.shows[&id].sale.closes_at;
+            let end = self.default_end(id);
+            let unchosen = if changed.is_some() { self.ballots[&id].default_end } else { end };
+            if before.is_none() || before == unchosen {
+                self.ballots.get_mut(&id).unwrap().default_end = end;
+                self.show_mut(id).sale.closes_at = end;
+                if before != end {
+                    self.emit_for(id, Event::SaleUpdated);
+                }
+            }
+        }
+    }
+
+    /// A turn's deadline, or the end of the sale of a ballot's dates if that is earlier.
+    pub(super) fn usable_until(&self, id: ShowtimeId, deadline: Timestamp) -> Timestamp {
+        if !self.is_level_7_ballot(id) {
+            return deadline;
+        }
+        let dates = self.dates_on_sale(id.tour().unwrap());
+        let ends = dates.iter().map(|date| self.shows[date].sale.closes_at.unwrap_or(deadline));
+        ends.max().map_or(deadline, |end| end.min(deadline))
     }
 }

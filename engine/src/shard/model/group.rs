@@ -165,7 +165,11 @@ impl Model {
             return Err(bounds("history", "0 is no name"));
         }
         let starts_checking_supply = self.level < 7 && args.to >= 7;
+        let before = self.level;
         self.level = self.level.max(args.to);
+        if before < 7 {
+            self.update_ballot_ends(None);
+        }
         for id in Vec::from_iter(self.tours.keys().flat_map(|&tour| self.dates(tour))) {
             if starts_checking_supply && self.shows[&id].state != QueueState::Closed {
                 self.update_accessible_release(id);

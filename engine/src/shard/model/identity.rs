@@ -96,6 +96,7 @@ impl Model {
             }
             IdentityCommand::Adopt { former, heir, ref showtimes } => self.merge_guest(former, heir, showtimes),
             IdentityCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
+            IdentityCommand::WithdrawEntries(user) => Ok(self.withdraw_entries(user)),
             IdentityCommand::Forget(id, what, from) => self.purge_showtime(id, what, from),
         };
         result.map(Some)
@@ -206,7 +207,9 @@ impl Model {
                 return Err(Denial::NoSuchCode.into());
             }
             let may_move = gate.admits == SaleAudience::Invited;
-            if other.is_some_and(|other| !may_move || self.code_use(id, other).is_in_use()) {
+            let is_freed =
+                |other: UserId| self.is_level_7_ballot(id) && !self.identity.passed.contains_key(&(id, other.0));
+            if other.is_some_and(|other| !is_freed(other) && (!may_move || self.code_use(id, other).is_in_use())) {
                 return Err(Denial::Used.into());
             }
         }

@@ -150,6 +150,7 @@ impl Model {
         self.update_accessible_release(id);
         let post = &mut self.show_mut(id).notifications;
         if known.as_ref().is_some_and(|known| known.starts_at == args.starts_at) {
+            self.update_ballot_ends(Some(id));
             return Ok(());
         }
         post.is_to_remind = now.0 + DAY < args.starts_at.0;
@@ -159,6 +160,7 @@ impl Model {
             self.begin_waitlist_notice(id);
             self.emit_for(id, Event::StartChanged { starts_at: args.starts_at, before: known.starts_at });
         }
+        self.update_ballot_ends(Some(id));
         Ok(())
     }
 

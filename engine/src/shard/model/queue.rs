@@ -48,6 +48,9 @@ impl Model {
         if self.is_drawn_ballot(id) {
             return Err(Denial::BallotDrawn.into());
         }
+        if self.is_level_7_ballot(id) && self.dates_on_sale(id.tour().unwrap()).is_empty() {
+            return Err(Denial::BallotWithoutDates.into());
+        }
         if kept.is_none() && show.tickets.len() as u64 >= self.tickets_max {
             return Err(Refusal::QueueFull);
         }
@@ -93,6 +96,9 @@ impl Model {
                 None => Event::QueueJoined { ticket, user: args.user },
             },
         );
+        if kept.is_none() && self.is_level_7_ballot(id) {
+            self.emit_for(id, Event::EntrantsInformed { from: ticket, to: ticket, news: BallotNews::Entered });
+        }
         if steps {
             self.admit(id);
         }

@@ -157,6 +157,7 @@ impl Model {
             }
         }
         if *old != new {
+            let has_moved = old.opens_at != new.opens_at;
             let show = self.show_mut(args.showtime);
             show.accrue_credit(now);
             if show.sale.admission.rate_per_minute != new.admission.rate_per_minute {
@@ -170,6 +171,12 @@ impl Model {
             show.clamp_credit();
             self.emit_for(args.showtime, Event::SaleUpdated);
             self.start_prequeue_now(args.showtime);
+            if has_moved {
+                self.inform_entrants(args.showtime, BallotNews::DrawMoved(new.opens_at));
+            }
+            if args.showtime.is_round() {
+                self.update_ballot_ends(Some(args.showtime));
+            }
         }
         Ok(())
     }
@@ -178,9 +185,12 @@ impl Model {
         check_text_len("text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
         self.show(args.showtime)?;
         if self.message_of(args.showtime) != args.text {
-            match self.tour_of(args.showtime) {
-                Some(tour) => self.tours.get_mut(&tour).unwrap().message = args.text.clone(),
-                None => self.show_mut(args.showtime).message = args.text.clone(),
+            let queue = self.queue_of(args.showtime);
+            match self.tour_of(queue) {
+                Some(tour) if !self.is_level_7_ballot(queue) => {
+                    self.tours.get_mut(&tour).unwrap().message = args.text.clone();
+                }
+                _ => self.show_mut(queue).message = args.text.clone(),
             }
             self.emit_for(self.queue_of(args.showtime), Event::QueueMessageSet { text: args.text.clone() });
         }

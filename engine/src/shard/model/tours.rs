@@ -85,6 +85,9 @@ impl Model {
                 }
                 return Ok(Some(Outcome::Done));
             }
+            TourChange::WriteToEntrants(queue, message) => {
+                return self.write_to_entrants(tour, queue.showtime(), message).map(Some);
+            }
             &TourChange::StopWaiting(id) => {
                 for place in self.ballot_mut(tour, id)?.unsent.clone() {
                     self.note_invitation(id, place, InvitationResult::Undeliverable);
@@ -115,9 +118,17 @@ impl Model {
         let id = tour.round(self.rounds(tour).len() as u8);
         self.tours.get_mut(&tour).unwrap().round_names.push(round.name.clone());
         self.identity.gates.entry(id).or_default().gate = round.gate.clone();
-        let ballot = round.ballot_turn.map(|turn| ModelBallot { turn, unsent: Default::default(), undeliverable: 0 });
+        let ballot = round.ballot_turn.map(|turn| ModelBallot {
+            turn,
+            default_end: None,
+            unsent: Default::default(),
+            undeliverable: 0,
+        });
         self.ballots.extend(ballot.map(|ballot| (id, ballot)));
-        self.insert_show(&CreateShowtime::without_seats(id, organisation, round.sale.clone(), round.draw_secret))
+        let outcome =
+            self.insert_show(&CreateShowtime::without_seats(id, organisation, round.sale.clone(), round.draw_secret));
+        self.update_ballot_ends(Some(id));
+        outcome
     }
 
     pub(super) fn join_tour(&mut self, id: ShowtimeId) {
@@ -296,6 +307,9 @@ impl Model {
     }
 
     pub(super) fn message_of(&self, id: ShowtimeId) -> Option<String> {
+        if self.is_level_7_ballot(self.queue_of(id)) {
+            return self.shows[&self.queue_of(id)].message.clone();
+        }
         self.tour_of(id).map_or(&self.shows[&id].message, |tour| &self.tours[&tour].message).clone()
     }
 

@@ -43,10 +43,13 @@ impl Model {
                 _ => None,
             },
             claim_by: match ticket.at {
-                ModelTicketState::Called(by) if !is_closed => Some(by),
+                ModelTicketState::Called(by) if !is_closed => Some(self.usable_until(id, by)),
                 _ => None,
             },
-            session_expires_at: if let ModelTicketState::Shopping(until) = ticket.at { Some(until) } else { None },
+            session_expires_at: match ticket.at {
+                ModelTicketState::Shopping(until) => Some(self.usable_until(id, until)),
+                _ => None,
+            },
         }
     }
 

@@ -118,6 +118,7 @@ impl Shard {
         let release_before = self.code_release_due(id);
         self.update_notifications(id, |post| post.schedules.insert([id.0], schedule));
         self.deadlines.replace(release_before, self.code_release_due(id), Due::CodeRelease(id));
+        self.update_ballot_ends(id, events);
         self.update_accessible_release(id);
         if self.waitlist_kept_until(id).is_some() {
             self.schedule_step(id);

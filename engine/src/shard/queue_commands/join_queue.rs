@@ -45,6 +45,7 @@ impl Shard {
         if is_drawn_ballot {
             return Err(Denial::BallotDrawn.into());
         }
+        self.require_ballot_dates(id)?;
         if needs_new_ticket && showtime.queue.head.joined >= self.state.limits.tickets_max {
             return Err(Refusal::QueueFull);
         }
@@ -70,6 +71,7 @@ impl Shard {
             None => {
                 let ticket = queue.join(user, is_drawn, now);
                 events.push(id, Event::QueueJoined { ticket, user });
+                self.confirm_entry(id, ticket, events);
                 ticket
             }
         };

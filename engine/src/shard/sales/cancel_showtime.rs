@@ -58,6 +58,8 @@ impl Shard {
         self.close_queue(&CloseQueue { showtime: id }, events)?;
         self.begin_waitlist_notice(id);
         events.push(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
+        self.announce_cancelled_date(id, events);
+        self.update_ballot_ends(id, events);
         if was_closed && self.state.rules().ends_abandoned_waitlists {
             self.expire_waiting_entries(id, events);
             self.schedule_step(id);

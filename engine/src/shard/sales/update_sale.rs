@@ -97,6 +97,12 @@ impl Shard {
             self.freed.insert(id);
             events.push(id, Event::SaleUpdated);
             self.start_prequeue_if_unscheduled(id, events);
+            if sale.opens_at != before.opens_at {
+                self.inform_entrants(id, crate::BallotNews::DrawMoved(sale.opens_at), events);
+            }
+            if id.is_round() {
+                self.update_ballot_ends(id, events);
+            }
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::outage::Shift;
-use crate::shard::queue::{Segment, TicketStanding};
+use crate::shard::queue::{Progress, Segment, TicketStanding};
 use crate::shard::showtime::Showtime;
 use crate::{
     BallotEntry, BallotStatus, Event, InvitationResult, Millis, QueueState, Reachable, Refusal, ShowtimeId, TicketId,
@@ -167,16 +167,6 @@ impl Shard {
         }
     }
 
-    /// Tells the entrants of a ballot that has closed.
-    pub(super) fn announce_ballot_end(&self, id: ShowtimeId, events: &mut Events) {
-        let entries = if self.ballot(id).is_some() { self.showtimes[&id].queue.head.joined } else { 0 };
-        let batch = self.state.bounds.ended_per_step;
-        for from in (1..=entries).step_by(batch) {
-            let to = entries.min(from + batch as u64 - 1);
-            events.push(id, Event::BallotEnded { from: TicketNumber(from), to: TicketNumber(to) });
-        }
-    }
-
     pub(in crate::shard) fn count_ballot_purchase(&mut self, id: ShowtimeId) {
         if self.ballot(id).is_some() {
             self.tours.ballots.get_mut(id).expect("the ballot was just found").purchases += 1;
@@ -195,6 +185,17 @@ impl Shard {
         let account = self.identity.canonical_id(round.queue.owner(ticket.number)?);
         let view = self.ticket_view(round, ticket.number);
         let awaits_invitation = view.place.is_some_and(|place| ballot.unsent.contains_key(&place));
-        Some(BallotEntry { ticket: view, account, turn: ballot.turn, awaits_invitation })
+        let tour = ticket.queue.tour()?;
+        Some(BallotEntry {
+            ticket: view,
+            account,
+            turn: ballot.turn,
+            awaits_invitation,
+            has_claimed: matches!(round.queue.progress(ticket.number), Some(Progress::Claimed { .. })),
+            draw_at: round.sale().opens_at,
+            sale_ends_at: self.sale_end(tour),
+            has_dates: self.dates_on_sale(tour).next().is_some(),
+            last_cancelled: self.last_cancelled(tour),
+        })
     }
 }

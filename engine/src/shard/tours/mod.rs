@@ -4,7 +4,9 @@
 //! the order of the rounds, [`turns`] what a queue ticket may hold, [`limit`] the limits, [`ballots`] the rounds that
 //! invite by email, and [`status`] the queries.
 
+mod ballot_dates;
 mod ballots;
+mod entrants;
 mod limit;
 mod round_settings;
 mod rounds;
@@ -118,6 +120,9 @@ impl Shard {
             &TourChange::NoteInvitation(ticket, result) => {
                 return self.note_invitation(tour, ticket, result, events).map(|()| Outcome::Done);
             }
+            TourChange::WriteToEntrants(round, message) => {
+                return self.write_to_entrants(tour, *round, message, events);
+            }
             &TourChange::StopWaiting(round) => return self.stop_waiting(tour, round, events).map(|()| Outcome::Done),
             TourChange::RenameRound(round, name) => {
                 check_round_name(name)?;
@@ -211,7 +216,9 @@ impl Shard {
         if let Some(turn) = new.ballot_turn {
             self.tours.ballots.insert(id, ballots::Ballot::new(turn));
         }
-        self.insert_showtime(&round, events)
+        let outcome = self.insert_showtime(&round, events);
+        self.update_ballot_ends(id, events);
+        outcome
     }
 
     /// Refuses a new showtime with the id of a round, or of a date whose tour is missing.

@@ -377,5 +377,10 @@ pub(super) fn events() -> Vec<Event> {
         Event::BallotEnded { from: TicketNumber(1), to: TicketNumber(4) },
         Event::TicketsReleased { order },
         Event::TransferredPassReleased { order, transfer: 3 },
+        Event::EntrantsInformed {
+            from: TicketNumber(1),
+            to: TicketNumber(4),
+            news: crate::BallotNews::Message(2, crate::EntrantGroup::Waiting),
+        },
     ]
 }

@@ -55,5 +55,5 @@ kinds! {
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
     PlacementChanged ShowtimeArchived ShowtimeMoved PricingChanged SaleVoided SeatsExchanged TransferredPassRestored
-    ShowtimeRestored ClaimsExtended BallotEnded TicketsReleased TransferredPassReleased
+    ShowtimeRestored ClaimsExtended BallotEnded EntrantsInformed TicketsReleased TransferredPassReleased
 }

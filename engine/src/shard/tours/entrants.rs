@@ -1,0 +1,98 @@
+//! What a ballot tells its entrants, who have closed the page, and the withdrawal of a closed account.
+//!
+//! An event covers a range of entries, so no step reads them. The relay decides for each entry whether the news concerns it.
+
+use crate::group_state::Events;
+use crate::protocol::validation::{check_capacity, check_user_text};
+use crate::shard::Shard;
+use crate::{
+    BallotNews, EntrantMessage, Event, HolderMessage, LeaveQueue, MESSAGE_LEN_MAX, MESSAGES_MAX, Outcome, QueueId,
+    QueueState, Refusal, SUBJECT_LEN_MAX, ShowtimeId, TicketNumber, TourId, UserId,
+};
+
+impl Shard {
+    /// The first and the last number of each batch of entries. A queue that is no ballot has none.
+    fn entry_batches(&self, id: ShowtimeId) -> impl Iterator<Item = [TicketNumber; 2]> {
+        let entries = if self.ballot(id).is_some() { self.showtimes[&id].queue.head.joined } else { 0 };
+        let len = self.state.bounds.ended_per_step;
+        (1..=entries).step_by(len).map(move |from| [from, entries.min(from + len as u64 - 1)].map(TicketNumber))
+    }
+
+    /// Tells the entrants of a ballot that has closed.
+    pub(super) fn announce_ballot_end(&self, id: ShowtimeId, events: &mut Events) {
+        for [from, to] in self.entry_batches(id) {
+            events.push(id, Event::BallotEnded { from, to });
+        }
+    }
+
+    /// Tells all entrants, if the queue is a ballot.
+    pub(in crate::shard) fn inform_entrants(&self, id: ShowtimeId, news: BallotNews, events: &mut Events) {
+        if self.state.rules().informs_entrants {
+            for [from, to] in self.entry_batches(id) {
+                events.push(id, Event::EntrantsInformed { from, to, news });
+            }
+        }
+    }
+
+    pub(in crate::shard) fn confirm_entry(&self, id: ShowtimeId, entry: TicketNumber, events: &mut Events) {
+        if self.ballot(id).is_some() && self.state.rules().informs_entrants {
+            events.push(id, Event::EntrantsInformed { from: entry, to: entry, news: BallotNews::Entered });
+        }
+    }
+
+    /// Tells the ballots that could still sell a cancelled date. One that has ended can while it has live turns.
+    pub(in crate::shard) fn announce_cancelled_date(&self, date: ShowtimeId, events: &mut Events) {
+        let Some(tour) = self.tour_of_date(date) else { return };
+        if self.is_replaced(date) {
+            return;
+        }
+        for round in self.showtimes.range(tour.round_ids()) {
+            if round.queue.head.state != QueueState::Closed || round.queue.head.active > 0 {
+                self.inform_entrants(round.id, BallotNews::DateCancelled(date), events);
+            }
+        }
+    }
+
+    pub(super) fn write_to_entrants(
+        &mut self,
+        tour: TourId,
+        queue: QueueId,
+        message: &EntrantMessage,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let id = queue.showtime();
+        check_user_text(self.state.rules(), "subject", &message.subject, 1, SUBJECT_LEN_MAX)?;
+        check_user_text(self.state.rules(), "text", &message.text, 1, MESSAGE_LEN_MAX)?;
+        if id.tour() != Some(tour) || self.ballot(id).is_none() {
+            return Err(Refusal::NoSuchShowtime);
+        }
+        if self.queue(queue).queue.head.joined == 0 {
+            return Err(Refusal::out_of_bounds("to", "nobody has entered the ballot"));
+        }
+        let index = self.notifications.messages_of(id).count();
+        check_capacity("messages to entrants", index, MESSAGES_MAX)?;
+
+        let stored = HolderMessage { at: self.state.now, subject: message.subject.clone(), text: message.text.clone() };
+        self.notifications.messages.insert([id.0, index as u64], stored);
+        self.inform_entrants(id, BallotNews::Message(index as u32, message.group), events);
+        Ok(Outcome::Done)
+    }
+
+    pub(in crate::shard) fn withdraw_entries(&mut self, account: UserId, events: &mut Events) -> Outcome {
+        let users: Vec<_> = self.identity.with_merged_guests(account).collect();
+        for id in self.tours.ballots.keys().copied().collect::<Vec<_>>() {
+            // Every entrant has passed the gate, so this spares the other ballots their decompression.
+            if !users.iter().any(|&user| self.has_gate_record(id.own_queue(), user)) {
+                continue;
+            }
+            for &user in &users {
+                if let Some(ticket) = self.showtimes[&id].queue.ticket_of(user) {
+                    // This is refused only if the entry is over already.
+                    let _ = self.leave_queue(&LeaveQueue { showtime: id, user, ticket }, events);
+                }
+            }
+            self.disqualify(id.own_queue(), account);
+        }
+        Outcome::Done
+    }
+}
