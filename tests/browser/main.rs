@@ -19,6 +19,7 @@ mod simulator;
 #[path = "../support/mod.rs"]
 mod support;
 mod tickets;
+mod tours;
 mod waiting;
 
 use driver::{Driver, ENTER, SPACE, TAB, Window};

@@ -99,6 +99,25 @@ fn saved_page_shows_codes_that_have_appeared() {
 }
 
 #[test]
+fn open_page_shows_codes_once_they_are_due() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let showtime = cluster.sell(&token, &["--method", "passthrough"]);
+    let terms = format!("/showtimes/{showtime}/pass-terms");
+    cluster.call(&token, "PATCH", &terms, &json!({"codeHours": 1}));
+    let link = buy(&driver, &cluster, &showtime);
+    let phone = driver.window(PHONE.0, PHONE.1);
+    // On this phone's clock, the time of the codes has come.
+    phone.command("Page.addScriptToEvaluateOnNewDocument", &json!({"source": "Date.now = () => Date.UTC(2200)"}));
+    phone.open(&link);
+    assert!(phone.wait_for(".stub").contains("Your entry code appears"));
+    cluster.call(&token, "PATCH", &terms, &json!({"codeHours": null}));
+    eventually("the codes appear without a reload", || phone.text(".ticket .qr"));
+}
+
+#[test]
 fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {
     let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };

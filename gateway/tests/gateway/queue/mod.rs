@@ -3,6 +3,7 @@
 mod access_codes;
 mod arrivals;
 mod buyer_stage;
+mod chances;
 mod code_import;
 mod draws;
 mod entry;

@@ -20,6 +20,7 @@ pub(crate) mod runs;
 mod sale_phases;
 mod same_sale;
 mod selling_prices;
+mod supply_pages;
 mod timetables;
 mod tour_pages;
 mod tours;

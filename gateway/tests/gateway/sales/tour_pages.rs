@@ -8,7 +8,7 @@ use crate::support::shop::{HOUR, ORGANISATION, SECOND, lines, text};
 use crate::support::tour::{CODE, IN_AN_HOUR, OPEN_NOW, Tour};
 use serde_json::{Value, json};
 
-fn path_of(id: &str) -> String {
+pub(super) fn path_of(id: &str) -> String {
     format!("/showtimes/{id}")
 }
 
@@ -21,7 +21,7 @@ pub(super) async fn submit(browser: &mut Browser<'_>, name: &str, fields: &[(&st
 }
 
 /// Joins through a date, and starts the turn.
-async fn start_turn<'a>(tour: &Tour<'a>, date: usize) -> Browser<'a> {
+pub(super) async fn start_turn<'a>(tour: &Tour<'a>, date: usize) -> Browser<'a> {
     let mut browser = Browser::new(tour.world);
     browser.open(&path_of(&tour.dates[date])).await;
     submit(&mut browser, "/join", &[]).await;
@@ -79,7 +79,7 @@ async fn waiting_page_lists_the_dates_and_says_when_all_have_sold_out() {
     ann.open(&path_of(&tour.dates[1])).await;
     submit(&mut ann, "/join", &[]).await;
     assert_contains_all(&ann.page.expect(200, "before").html, &["20 December", "22 December", "€25", "€50"]);
-    assert!(ann.page.contains(r#"data-gone="all" hidden"#));
+    assert!(ann.page.contains(r#"data-shortage="sold_out" hidden"#));
 
     // Every date's page leads to the same place.
     ann.open(&path_of(&tour.dates[2])).await.expect(200, "before");
@@ -89,7 +89,7 @@ async fn waiting_page_lists_the_dates_and_says_when_all_have_sold_out() {
         tour.block_all(date).await;
     }
     world.advance(2 * SECOND).await;
-    assert!(ann.open(&path_of(&tour.rounds[0])).await.contains(r#"data-gone="all">"#), "{}", ann.page.html);
+    assert!(ann.open(&path_of(&tour.rounds[0])).await.contains(r#"data-shortage="sold_out">"#), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
