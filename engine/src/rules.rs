@@ -247,6 +247,12 @@ pub struct Rules {
     pub ranks_waitlists: bool,
     /// The email address of an ended waitlist entry is kept until a relay can have told its buyer.
     pub emails_ended_entries: bool,
+    /// No two rounds of a tour open together, and none opens once the last date has started.
+    pub checks_round_times: bool,
+    /// A round that ends for good stores why. Without this rule, it is a closed round without a record of its closing.
+    pub stores_round_ends: bool,
+    /// In new tours, the dates follow the tour's limit, and the uses of a promo code count on all dates together.
+    pub shares_tour_limits: bool,
 }
 
 impl Rules {
@@ -356,6 +362,9 @@ impl Rules {
             releases_cancelled_baskets: is_seventh,
             ranks_waitlists: is_seventh,
             emails_ended_entries: is_seventh,
+            checks_round_times: is_seventh,
+            stores_round_ends: is_seventh,
+            shares_tour_limits: is_seventh,
         }
     }
 

@@ -149,6 +149,10 @@ pub struct SettingsView {
     pub settings: ShowtimeSettings,
     /// Only a round has these.
     pub round: Option<RoundSettings>,
+    /// Whether this is a round that can be [removed](crate::TourChange::RemoveRound).
+    pub is_removable: bool,
+    /// Whether this belongs to a tour whose dates follow its limit, and count the uses of a promo code together.
+    pub shares_tour_limits: bool,
     /// How the sale began, and then the phases that have begun, oldest first. The first has every setting that a phase can
     /// change. It is empty until a phase has begun at level 7 or later.
     pub past_phases: Vec<SalePhase>,

@@ -12,10 +12,16 @@ use serde::{Deserialize, Serialize};
 
 /// The maximum number of dates of a tour, without replaced and archived ones.
 pub(crate) const TOUR_DATES_MAX: usize = 100;
-/// The maximum number of rounds of a tour.
+/// The maximum number of rounds of a tour, without removed ones.
 pub const TOUR_ROUNDS_MAX: usize = 20;
+/// How the reason begins when a round would open together with another. The other's name and id follow.
+pub const ROUND_CLASH_REASON: &str = "another round opens at the same time";
+/// The reason for refusing a round that would open too late to sell anything.
+pub const ROUND_TOO_LATE_REASON: &str = "the round must open before the tour's last date starts";
 
 /// How many places one person may hold and buy on all dates together. Each date's own limits apply as well.
+///
+/// In a tour that was created at level 7 or later, a change also applies to each date whose own limit was not lower.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TourLimit {
     /// The limit, 1 to 10,000. `None` if there is none.
@@ -72,6 +78,21 @@ impl NewRound {
     }
 }
 
+/// Refuses the rounds of a new tour if two open together, because one would end at once.
+pub fn check_openings(rounds: &[NewRound]) -> Result<(), Refusal> {
+    for (index, round) in rounds.iter().enumerate().filter(|(_, round)| round.sale.opens_at.is_some()) {
+        if let Some(earlier) = rounds[..index].iter().position(|it| it.sale.opens_at == round.sale.opens_at) {
+            return Err(round_clash(&rounds[earlier].name, format_args!("number {} in the list", earlier + 1)));
+        }
+    }
+    Ok(())
+}
+
+pub(crate) fn round_clash(name: &str, id: impl std::fmt::Display) -> Refusal {
+    let other = if name.is_empty() { id.to_string() } else { format!("\"{name}\", {id}") };
+    Refusal::out_of_bounds("opensAt", format!("{ROUND_CLASH_REASON}: {other}"))
+}
+
 pub(crate) fn check_ballot_method(sale: &Sale) -> Result<(), Refusal> {
     if sale.method == crate::Method::Draw {
         Ok(())
@@ -126,6 +147,9 @@ pub enum TourChange {
     SetCap(crate::QueueId, Option<crate::RoundCap>),
     /// Emails a ballot's entrants, at most [`MESSAGES_MAX`](crate::MESSAGES_MAX) times. Requires level 7.
     WriteToEntrants(crate::QueueId, crate::EntrantMessage),
+    /// Removes a round that nobody has joined, unless it is the only one. Otherwise it is refused with `InUse`.
+    /// Its id is never used again, and its queue stays closed. Needs level 7.
+    RemoveRound(crate::QueueId),
 }
 
 /// Assigns the id and the group of a tour without dates. Returns [`Outcome::TourCreated`](crate::Outcome::TourCreated).
@@ -190,7 +214,7 @@ pub struct TourStatus {
     pub limit: TourLimit,
     /// The round that calls buyers, or else the next, or else the last.
     pub current_round: ShowtimeId,
-    /// All rounds, in the order of their creation.
+    /// The rounds that were not removed, in the order of their creation.
     pub rounds: Vec<RoundStatus>,
     /// The dates that are on sale, in order of id.
     pub dates: Vec<DateStatus>,

@@ -440,6 +440,9 @@ impl ShardCommand {
                 (Sender::Any, Needs::level(7))
             }
             Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
+            Self::ChangeTour(args) if matches!(args.change, crate::TourChange::RemoveRound(_)) => {
+                (Sender::Any, Needs::level(7))
+            }
             Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
             Self::ChangeSettings(_) | Self::BookSeparateTransfer(_) | Self::RequestWheelchairSpace(_) => {
                 (Sender::Any, Needs::level(7))

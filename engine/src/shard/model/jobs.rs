@@ -102,7 +102,7 @@ impl Model {
         };
         match (result, change) {
             (Some(Err(refusal)), _) => return Err(refusal),
-            (_, ShowtimeChange::PromoCode(promo, uses)) => {
+            (_, ShowtimeChange::PromoCode(promo, uses)) if self.tour_with_shared_limits(id).is_none() => {
                 self.jobs.inherited_uses.remove(&(id, promo.code.clone()));
                 let left = promo.uses_max.map_or(u32::MAX / 2, |max| max - self.uses(id, &promo.code));
                 self.jobs.inherited_uses.insert((id, promo.code.clone()), left.min(*uses));

@@ -38,6 +38,7 @@ mod refunds;
 mod relays;
 mod reversals;
 mod rooms;
+mod rounds;
 mod sale;
 mod settings;
 mod shop_data;

@@ -201,8 +201,15 @@ impl Model {
             + self.jobs.inherited_uses.get(&(id, code.clone())).unwrap_or(&0)
     }
 
+    /// The uses that count against a code's maximum.
+    fn total_uses(&self, id: ShowtimeId, code: &String) -> u32 {
+        let Some(tour) = self.tour_with_shared_limits(id) else { return self.uses(id, code) };
+        let own = |sale| self.uses(sale, code) - self.jobs.inherited_uses.get(&(sale, code.clone())).unwrap_or(&0);
+        self.sales_of_tour(tour).into_iter().map(own).sum()
+    }
+
     fn is_used_up(&self, id: ShowtimeId, code: &String) -> bool {
-        self.pricing.codes[&(id, code.clone())].uses_max == Some(self.uses(id, code))
+        self.pricing.codes[&(id, code.clone())].uses_max.is_some_and(|max| self.total_uses(id, code) >= max)
     }
 
     pub(super) fn has_used_up_code(&self, order: &OrderView) -> bool {
@@ -211,7 +218,7 @@ impl Model {
 
     pub(crate) fn promo_codes(&self, id: ShowtimeId) -> Vec<PromoCodeView> {
         let codes = self.pricing.codes.iter().filter(|(key, _)| key.0 == id);
-        codes.map(|(key, promo)| PromoCodeView { promo: promo.clone(), uses: self.uses(id, &key.1) }).collect()
+        codes.map(|(key, promo)| PromoCodeView { promo: promo.clone(), uses: self.total_uses(id, &key.1) }).collect()
     }
 
     pub(crate) fn answer_quote(&self, request: &QuoteRequest) -> Result<Quote, Refusal> {

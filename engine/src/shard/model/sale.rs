@@ -156,6 +156,11 @@ impl Model {
                 return Err(bounds(field, "it is too late to change it"));
             }
         }
+        if let Some(tour) = self.tour_of(args.showtime)
+            && old.opens_at != new.opens_at
+        {
+            self.check_opening(tour, new.opens_at)?;
+        }
         if *old != new {
             let has_moved = old.opens_at != new.opens_at;
             let show = self.show_mut(args.showtime);

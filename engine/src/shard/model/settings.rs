@@ -183,6 +183,8 @@ impl Model {
         SettingsView {
             settings: self.settings_of(id),
             round: self.round_settings(id),
+            is_removable: self.tour_of(id).is_some_and(|tour| self.check_removal(tour, id).is_ok()),
+            shares_tour_limits: self.tour_with_shared_limits(id).is_some(),
             past_phases: show.settings.past_phases.clone(),
             state: status.state,
             availability: status.availability,

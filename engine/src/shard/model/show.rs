@@ -156,6 +156,7 @@ pub(crate) struct ModelShowtime {
     pub(super) deadlines_paused_at: Option<Timestamp>,
     /// Whether this round was closed by the opening of another.
     pub(super) is_superseded: bool,
+    pub(super) is_removed: bool,
 }
 
 /// The credit that one call costs. Credit grows by the rate every millisecond.
@@ -217,6 +218,7 @@ impl ModelShowtime {
             closed_before_opening: false,
             deadlines_paused_at: None,
             is_superseded: false,
+            is_removed: false,
         }
     }
 

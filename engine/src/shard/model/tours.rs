@@ -41,6 +41,9 @@ impl Model {
                 if rounds.iter().any(|round| round.ballot_turn.is_some()) {
                     limit.require_for_ballot()?;
                 }
+                if Rules::at(self.level).checks_round_times {
+                    check_openings(rounds)?;
+                }
                 if known.is_err() {
                     self.check_round_capacity(0, rounds.len())?;
                     self.tours.insert(tour, ModelTour { limit: *limit, round_names: Vec::new(), message: None });
@@ -50,11 +53,15 @@ impl Model {
             }
             TourChange::AddRound(round) => {
                 round.validate()?;
-                let count = known?;
+                let used_ids = known?;
                 if round.ballot_turn.is_some() {
                     self.tours[&tour].limit.require_for_ballot()?;
                 }
-                self.check_round_capacity(count, 1)?;
+                self.check_opening(tour, round.sale.opens_at)?;
+                if used_ids == 255 {
+                    return Err(Refusal::AtCapacity { what: "rounds of the tour".into() });
+                }
+                self.check_round_capacity(self.listed_rounds(tour).len(), 1)?;
                 let organisation = self.shows[&tour.first_round()].created.organisation;
                 return Ok(Some(self.add_round(tour, organisation, round)));
             }
@@ -64,6 +71,7 @@ impl Model {
                 if self.has_live_ballot(tour) {
                     limit.require_for_ballot()?;
                 }
+                self.follow_tour_limit(tour, *limit);
                 self.tours.get_mut(&tour).unwrap().limit = *limit;
             }
             &TourChange::SetCap(round, cap) => {
@@ -94,6 +102,7 @@ impl Model {
                 }
                 return Ok(Some(Outcome::Done));
             }
+            TourChange::RemoveRound(round) => self.remove_round(tour, round.showtime())?,
             TourChange::RenameRound(round, name) => {
                 crate::protocol::tours::check_round_name(name)?;
                 let index = self.rounds(tour).iter().position(|it| it == round).ok_or(Refusal::NoSuchShowtime)?;
@@ -171,8 +180,9 @@ impl Model {
     }
 
     pub(crate) fn current_round(&self, tour: TourId) -> ShowtimeId {
-        let last =
-            self.rounds(tour).into_iter().rfind(|id| !self.shows[id].is_superseded || self.ballots.contains_key(id));
+        let listed = self.listed_rounds(tour);
+        let last = listed.iter().rfind(|id| !self.shows[id].is_superseded || self.ballots.contains_key(id));
+        let last = last.or(listed.last()).copied();
         self.calling_round(tour).or(self.next_round(tour)).or(last).unwrap_or(tour.first_round())
     }
 

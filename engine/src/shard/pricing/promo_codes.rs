@@ -1,20 +1,19 @@
 //! `PutPromoCode`, and the count of each code's uses.
+//!
+//! Each showtime stores its own codes and their uses. In a tour that shares its limits, a code's maximum applies to the sum
+//! of the uses of that code on all dates.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
     Event, OrderId, OrderView, Outcome, PRICE_MAX, PROMO_CODE_LEN_MAX, PROMO_CODES_MAX, PricingRefusal, PromoCode,
-    PromoCodeView, PromoEffect, PromoLimits, PromoSettings, PutPromoCode, Refusal, ShowtimeId, fingerprint, fold_code,
-    normalise_promo_code,
+    PromoCodeView, PromoEffect, PromoLimits, PromoSettings, PutPromoCode, Refusal, ShowtimeId, TourId, fingerprint,
+    fold_code, normalise_promo_code,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
 fn key_of(showtime: ShowtimeId, code: &str) -> [u64; 2] {
     [showtime.0, fingerprint(&[code.as_bytes()]) as u64]
-}
-
-fn is_used_up(view: &PromoCodeView) -> bool {
-    view.promo.uses_max.is_some_and(|max| view.uses >= max)
 }
 
 fn check_promo_code(promo: &PromoCode) -> Result<(), Refusal> {
@@ -113,6 +112,10 @@ impl Shard {
 
     /// Counts the uses that an existing code had in replaced sales, up to its limit.
     pub(crate) fn inherit_promo_uses(&mut self, id: ShowtimeId, code: &str, uses: u32) {
+        if self.tour_with_shared_limits(id).is_some() {
+            // The tour counts the orders of replaced sales itself.
+            return;
+        }
         let view = self.pricing.promo_codes.get_mut(key_of(id, code)).expect("the caller stored the code");
         let inherited = &mut self.attributes.get_or_default(id).inherited_uses;
         let own = view.uses - inherited.remove(code).unwrap_or(0);
@@ -126,7 +129,37 @@ impl Shard {
     pub(crate) fn promo_codes(&self, id: ShowtimeId) -> Vec<PromoCodeView> {
         let mut all: Vec<_> = self.pricing.promo_codes.with_prefix(&[id.0]).map(|(_, view)| view.clone()).collect();
         all.sort_by(|one, other| one.promo.code.cmp(&other.promo.code));
+        if let Some(tour) = self.tour_with_shared_limits(id) {
+            all.iter_mut().for_each(|view| view.uses = 0);
+            for sale in self.sales_of_tour(tour) {
+                for (_, used) in self.pricing.promo_codes.with_prefix(&[sale.id.0]).filter(|(_, it)| it.uses > 0) {
+                    if let Ok(index) = all.binary_search_by(|it| it.promo.code.cmp(&used.promo.code)) {
+                        all[index].uses = all[index].uses.saturating_add(self.own_uses(sale.id, used));
+                    }
+                }
+            }
+        }
         all
+    }
+
+    /// A code's uses without those that it took over from replaced sales.
+    fn own_uses(&self, id: ShowtimeId, view: &PromoCodeView) -> u32 {
+        let inherited = self.attributes.get(&id).and_then(|it| it.inherited_uses.get(&view.promo.code));
+        view.uses.saturating_sub(inherited.copied().unwrap_or(0))
+    }
+
+    fn uses_in_tour(&self, tour: TourId, code: &str) -> u32 {
+        let [_, hash] = key_of(tour.first_round(), code);
+        let uses = self.sales_of_tour(tour).filter_map(|sale| {
+            let view = self.pricing.promo_codes.get(&[sale.id.0, hash]).filter(|it| it.promo.code == code)?;
+            Some(self.own_uses(sale.id, view))
+        });
+        uses.fold(0, u32::saturating_add)
+    }
+
+    fn is_used_up(&self, id: ShowtimeId, view: &PromoCodeView) -> bool {
+        let Some(max) = view.promo.uses_max else { return false };
+        self.tour_with_shared_limits(id).map_or(view.uses, |tour| self.uses_in_tour(tour, &view.promo.code)) >= max
     }
 
     /// The settings of a code, if the showtime has it.
@@ -175,7 +208,7 @@ impl Shard {
             Some(view) if view.promo.until.is_some_and(|until| until <= self.state.now) => {
                 Err(PricingRefusal::PromoCodeExpired)
             }
-            Some(view) if is_used_up(view) || is_replaced && view.promo.uses_max.is_some() => {
+            Some(view) if self.is_used_up(id, view) || is_replaced && view.promo.uses_max.is_some() => {
                 Err(PricingRefusal::PromoCodeUsedUp)
             }
             Some(view) => Ok(&view.promo),
@@ -188,7 +221,7 @@ impl Shard {
         let given_back = self.promo_use(order.order).filter(|it| !it.is_counted);
         !given_back
             .and_then(|it| self.pricing.promo_codes.get(&key_of(order.showtime, &it.code)))
-            .is_some_and(is_used_up)
+            .is_some_and(|view| self.is_used_up(order.showtime, view))
     }
 
     /// Takes or gives back the use of an order's promo code, if it has one.

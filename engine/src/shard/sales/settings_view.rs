@@ -12,6 +12,8 @@ impl Shard {
         SettingsView {
             settings: self.settings_of(showtime),
             round: self.round_settings(id),
+            is_removable: self.tour_of_round(id).is_some_and(|tour| self.check_removal(tour, id).is_ok()),
+            shares_tour_limits: self.tour_with_shared_limits(id).is_some(),
             past_phases: stored.map(|it| it.past_phases.clone()).unwrap_or_default(),
             state: self.state_of(showtime),
             availability: self.availability_of(showtime),

@@ -67,6 +67,11 @@ impl Shard {
                 return Err(Refusal::out_of_bounds(field, "it is too late to change it"));
             }
         }
+        if let Some(tour) = self.tour_of_round(id)
+            && sale.opens_at != before.opens_at
+        {
+            self.check_opening(tour, sale.opens_at)?;
+        }
         Ok(sale)
     }
 

@@ -74,6 +74,8 @@ pub(crate) struct Showtime {
     pub(super) transfer: OptionalField<TransferTerms>,
     /// The state recorded when the queue was closed, while it stays closed.
     pub(super) closing: OptionalField<Closing>,
+    /// Why a round has closed for good. It is recorded from level 7.
+    pub(super) round_end: OptionalField<super::tours::RoundEnd>,
     /// Set if the showtime is a room's run or a rehearsal.
     pub(super) temporary: OptionalField<Temporary>,
     /// The number of ordered places per email address. Derived.
@@ -189,6 +191,7 @@ impl Showtime {
             cancellation: OptionalField::default(),
             transfer: OptionalField::default(),
             closing: OptionalField::default(),
+            round_end: OptionalField::default(),
             temporary: OptionalField::default(),
             addresses: Addresses::new(),
             is_former_sale: false,

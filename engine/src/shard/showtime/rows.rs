@@ -30,6 +30,7 @@ pub(in crate::shard) const TABLES: Schema<Showtime> = Schema(&[
     table!(0x2f, tickets_that_held),
     table!(0x72, temporary),
     table!(0x74, created_at_level),
+    table!(0x77, round_end),
     table!(0xd8, accessible_until),
 ]);
 

@@ -50,6 +50,7 @@ mod relays;
 mod restore;
 mod restore_pause;
 mod rooms;
+mod rounds;
 mod settings;
 mod shop_data;
 mod show;

@@ -1,8 +1,9 @@
 //! The limits per buyer and per email address. A tour stores no totals: it adds up the counts of its dates.
 
+use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::showtime::Showtime;
-use crate::{Refusal, ShowtimeId, TourId, TourLimit, UserId};
+use crate::{Refusal, Rules, SEATS_PER_HOLD_MAX, SalePatch, ShowtimeId, TourId, TourLimit, UpdateSale, UserId};
 use std::collections::BTreeMap;
 
 impl Shard {
@@ -19,6 +20,36 @@ impl Shard {
     /// A cancelled date stops counting at once, although its refunds take a while.
     pub(in crate::shard) fn counts_in_tour(&self, date: &Showtime) -> bool {
         !date.is_cancelled() || !self.state.rules().releases_cancelled_baskets
+    }
+
+    /// The tour of a round or a date, if its dates follow its limit and share the uses of promo codes. An older tour keeps
+    /// the limits and counts with which it began to sell.
+    pub(in crate::shard) fn tour_with_shared_limits(&self, id: ShowtimeId) -> Option<TourId> {
+        let tour = self.tour_of(id)?;
+        Rules::at(self.showtimes.get(&tour.first_round())?.created_at_level()).shares_tour_limits.then_some(tour)
+    }
+
+    /// Gives the tour's new limit to each date, except to one for which staff have chosen a lower limit than `before`.
+    pub(super) fn follow_tour_limit(&mut self, tour: TourId, before: TourLimit, events: &mut Events) {
+        let Some((before, after)) = before.seats_max.zip(self.tours.all[&tour].limit.seats_max) else { return };
+        if before == after || self.tour_with_shared_limits(tour.first_round()).is_none() {
+            return;
+        }
+        let following = self.live_dates(tour).filter(|date| date.sale().seats_per_buyer_max >= before);
+        for (showtime, per_hold) in Vec::from_iter(following.map(|date| (date.id, date.sale().seats_per_hold_max))) {
+            let mut patch = SalePatch { seats_per_buyer_max: Some(after), ..SalePatch::default() };
+            // If one hold could have all of a buyer's seats, it still can.
+            if per_hold >= before {
+                patch.seats_per_hold_max = Some(per_hold.max(after.min(SEATS_PER_HOLD_MAX)));
+            }
+            // Both values are within their bounds, and can change at any time.
+            let _ = self.update_sale(&UpdateSale { showtime, patch }, events);
+        }
+    }
+
+    /// A tour's dates and the other sales that they have replaced, each once.
+    pub(in crate::shard) fn sales_of_tour(&self, tour: TourId) -> impl Iterator<Item = &Showtime> {
+        self.showtimes.range(tour.date_ids()).chain(self.former_sales_outside(tour))
     }
 
     /// The number of places that a buyer holds or has bought on all dates, across all of their ids.

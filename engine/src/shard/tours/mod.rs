@@ -9,16 +9,19 @@ mod ballots;
 mod entrants;
 mod limit;
 mod round_settings;
+mod round_times;
 mod rounds;
 mod status;
 mod turns;
+
+pub(super) use rounds::RoundEnd;
 
 use super::Shard;
 use super::queue_commands::report_presence::IDLE_TIMEOUT;
 use super::showtime::{Showtime, Temporary};
 use crate::group_state::Events;
 use crate::protocol::ballots::check_ballot_turn;
-use crate::protocol::tours::check_round_name;
+use crate::protocol::tours::{check_openings, check_round_name};
 use crate::protocol::validation::check_capacity;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
@@ -84,6 +87,12 @@ impl Shard {
         self.showtimes.unclosed(tour.date_ids()).filter(|date| date.queue.head.state == QueueState::Open)
     }
 
+    /// The dates that are neither cancelled nor replaced, even if their sale is closed.
+    fn live_dates(&self, tour: TourId) -> impl Iterator<Item = &Showtime> {
+        let dates = self.showtimes.range(tour.date_ids());
+        dates.filter(|date| date.require_not_cancelled().is_ok() && !self.is_replaced(date.id))
+    }
+
     pub(super) fn change_tour(&mut self, args: &ChangeTour, events: &mut Events) -> Result<Outcome, Refusal> {
         let tour = args.tour;
         match &args.change {
@@ -92,17 +101,20 @@ impl Shard {
             }
             TourChange::AddRound(round) => {
                 round.validate()?;
-                let count = self.tour(tour)?.round_names.len();
+                let used_ids = self.tour(tour)?.round_names.len();
                 let organisation = self.permanent_showtime(tour.first_round())?.organisation();
                 if round.ballot_turn.is_some() {
                     self.tour(tour)?.limit.require_for_ballot()?;
                 }
-                self.check_room_for_rounds(count, 1)?;
+                self.check_opening(tour, round.sale.opens_at)?;
+                check_capacity("rounds of the tour", used_ids, usize::from(u8::MAX))?;
+                self.check_room_for_rounds(self.listed_rounds(tour).count(), 1)?;
                 return Ok(self.add_round(tour, organisation, round, events));
             }
             &TourChange::SetLimit(limit) => {
                 self.check_new_limit(tour, limit)?;
-                self.tour_mut(tour).limit = limit;
+                let before = std::mem::replace(&mut self.tour_mut(tour).limit, limit);
+                self.follow_tour_limit(tour, before, events);
                 self.schedule_step(self.current_round(tour));
             }
             &TourChange::SetCap(round, cap) => {
@@ -124,6 +136,7 @@ impl Shard {
                 return self.write_to_entrants(tour, *round, message, events);
             }
             &TourChange::StopWaiting(round) => return self.stop_waiting(tour, round, events).map(|()| Outcome::Done),
+            &TourChange::RemoveRound(round) => self.remove_round(tour, round.showtime(), events)?,
             TourChange::RenameRound(round, name) => {
                 check_round_name(name)?;
                 let mut ids = (0..=u8::MAX).map(|index| tour.round(index)).take(self.tour(tour)?.round_names.len());
@@ -174,6 +187,9 @@ impl Shard {
             if first.is_rehearsal() {
                 return Err(Refusal::out_of_bounds("rounds", "a rehearsal sends no email, so it cannot be a ballot"));
             }
+        }
+        if self.state.rules().checks_round_times {
+            check_openings(rounds)?;
         }
         if self.tour(tour).is_ok() {
             return Ok(Outcome::Done);
@@ -261,6 +277,13 @@ impl Shard {
             }
             if self.showtimes.range(tour.round_ids()).filter(|round| round.is_calling()).count() > 1 {
                 return Err(format!("two rounds of {tour} call buyers"));
+            }
+            if self.listed_rounds(tour).next().is_none() {
+                return Err(format!("all rounds of {tour} were removed"));
+            }
+            let has_ended = |round: &&Showtime| round.round_end.get().is_some();
+            if self.showtimes.range(tour.round_ids()).filter(has_ended).any(|round| !round.is_superseded()) {
+                return Err(format!("a round of {tour} has ended and is not closed"));
             }
             if self.showtimes.range(tour.date_ids()).any(|date| date.queue.head.joined > 0) {
                 return Err(format!("a date of {tour} has a queue of its own"));

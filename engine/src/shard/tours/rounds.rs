@@ -2,20 +2,39 @@
 //!
 //! A superseded round is closed for good. Unlike a queue that staff have closed, it freezes no deadlines: buyers who were
 //! called can still claim their turn, and buy. A ballot always closes in this way, because its winners were promised a deadline.
+//!
+//! A removed round stays as a superseded one that no list shows, because the first round's id stands for its tour.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::showtime::Showtime;
-use crate::{Event, QueueState, ShowtimeId, TourId};
+use crate::{Event, QueueState, Refusal, Rules, ShowtimeId, TourId};
+use serde::{Deserialize, Serialize};
+
+/// Why a round has closed for good.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::shard) enum RoundEnd {
+    Superseded,
+    Removed,
+}
 
 impl Showtime {
     pub(in crate::shard) fn is_calling(&self) -> bool {
         matches!(self.queue.head.state, QueueState::Open | QueueState::Paused)
     }
 
-    /// Every other way of closing a round leaves a record of the closing.
+    /// Whether this is a round that has closed for good.
     pub(in crate::shard) fn is_superseded(&self) -> bool {
-        self.queue.head.state == QueueState::Closed && self.id.is_round() && self.closing.get().is_none()
+        if self.queue.head.state != QueueState::Closed || !self.id.is_round() {
+            return false;
+        }
+        // An older round may have ended before ends were stored. Every other way of closing it left a record of the closing.
+        let is_older = !Rules::at(self.created_at_level()).stores_round_ends;
+        self.round_end.get().is_some() || is_older && self.closing.get().is_none()
+    }
+
+    pub(in crate::shard) fn is_removed(&self) -> bool {
+        self.round_end.get() == Some(RoundEnd::Removed)
     }
 
     /// Whether the queue is closed even to buyers who were called.
@@ -25,6 +44,36 @@ impl Showtime {
 }
 
 impl Shard {
+    /// The rounds that were not removed, in the order of their creation.
+    pub(in crate::shard) fn listed_rounds(&self, tour: TourId) -> impl DoubleEndedIterator<Item = &Showtime> {
+        self.showtimes.range(tour.round_ids()).filter(|round| !round.is_removed())
+    }
+
+    /// The ids and names of those rounds.
+    pub(super) fn named_rounds(&self, tour: TourId) -> impl Iterator<Item = (ShowtimeId, &String)> {
+        let ids = (0..=u8::MAX).map(move |index| tour.round(index));
+        ids.zip(&self.tours.all[&tour].round_names).filter(|(id, _)| !self.showtimes[id].is_removed())
+    }
+
+    pub(in crate::shard) fn check_removal(&self, tour: TourId, id: ShowtimeId) -> Result<(), Refusal> {
+        let round = self.listed_rounds(tour).find(|round| round.id == id).ok_or(Refusal::NoSuchShowtime)?;
+        if self.listed_rounds(tour).nth(1).is_none() {
+            return Err(Refusal::out_of_bounds("roundId", "a tour needs a round, so add another first"));
+        }
+        if round.queue.head.joined > 0 { Err(Refusal::InUse) } else { Ok(()) }
+    }
+
+    pub(super) fn remove_round(&mut self, tour: TourId, id: ShowtimeId, events: &mut Events) -> Result<(), Refusal> {
+        self.check_removal(tour, id)?;
+
+        if self.showtimes[&id].queue.head.state != QueueState::Closed {
+            self.supersede(id, events);
+        }
+        self.showtime_mut(id).round_end.set(Some(RoundEnd::Removed));
+        self.schedule_step(self.current_round(tour));
+        Ok(())
+    }
+
     pub(in crate::shard) fn calling_round(&self, tour: TourId) -> Option<&Showtime> {
         self.showtimes.unclosed(tour.round_ids()).find(|round| round.is_calling())
     }
@@ -42,7 +91,9 @@ impl Shard {
     pub(in crate::shard) fn current_round(&self, tour: TourId) -> ShowtimeId {
         let live = self.calling_round(tour).or_else(|| self.next_round(tour));
         let may_be_last = |round: &&Showtime| !round.is_superseded() || self.ballot(round.id).is_some();
-        let round = live.or_else(|| self.showtimes.range(tour.round_ids()).rfind(may_be_last));
+        let round = live
+            .or_else(|| self.listed_rounds(tour).rfind(may_be_last))
+            .or_else(|| self.listed_rounds(tour).next_back());
         round.map_or(tour.first_round(), |round| round.id)
     }
 
@@ -56,6 +107,9 @@ impl Shard {
     pub(in crate::shard) fn supersede(&mut self, id: ShowtimeId, events: &mut Events) {
         self.cancel_schedule(id, false);
         self.showtime_mut(id).queue.set_state(QueueState::Closed);
+        if self.state.rules().stores_round_ends {
+            self.showtime_mut(id).round_end.set(Some(RoundEnd::Superseded));
+        }
         self.schedule_step(id);
         events.push(id, Event::QueueClosed);
         self.announce_ballot_end(id, events);

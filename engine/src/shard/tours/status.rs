@@ -65,8 +65,7 @@ impl Shard {
     /// The dates show the supply of `queue`.
     pub(in crate::shard) fn tour_status(&self, tour: TourId, queue: crate::QueueId, now: Timestamp) -> TourStatus {
         let stored = &self.tours.all[&tour];
-        let rounds =
-            (0..=u8::MAX).zip(&stored.round_names).map(|(index, name)| self.round_status(tour.round(index), name));
+        let rounds = self.named_rounds(tour).map(|(id, name)| self.round_status(id, name));
         TourStatus {
             tour,
             limit: stored.limit,

@@ -107,6 +107,7 @@ pub(super) fn entries() -> Vec<Entry> {
             InvitationResult::Sent,
         ),
         TourChange::StopWaiting(TOUR.round(1)),
+        TourChange::RemoveRound(TOUR.round(1).own_queue()),
     ];
     vec![Entry {
         verb: "tour",
@@ -127,20 +128,32 @@ pub(super) fn entries() -> Vec<Entry> {
                             if words[0] == "sent" { InvitationResult::Sent } else { InvitationResult::Undeliverable };
                         TourChange::NoteInvitation(ticket, result)
                     }
+                    "remove" => TourChange::RemoveRound(showtime.own_queue()),
                     "stop" => TourChange::StopWaiting(showtime),
                     _ => return join_command(showtime),
                 },
             )
         },
         samples: (10_600..).zip(changes.map(|change| tour_command(TOUR, change))).collect(),
-        valid_cases: vec![(tour_command(TOUR, TourChange::AddRound(parse_round(&["fifo"]))), |world| {
-            script(world, "5s org tour create fifo");
-        })],
-        refusal_cases: |_| {
+        valid_cases: vec![
+            (tour_command(TOUR, TourChange::AddRound(parse_round(&["fifo", "opens=99s"]))), |world| {
+                script(world, "5s org tour create fifo");
+            }),
+            (tour_command(TOUR, TourChange::RemoveRound(TOUR.first_round().own_queue())), |world| {
+                script(world, "5s org tour create fifo; 5s org tour round fifo opens=99s");
+            }),
+        ],
+        refusal_cases: |command| {
+            if matches!(command, ShardCommand::ChangeTour(args) if matches!(args.change, TourChange::RemoveRound(_))) {
+                return vec![
+                    row!(ChangeTour, "NoSuchShowtime", |args| args.tour = TourId::new(GROUP, 9)),
+                    row!(ChangeTour, "InUse", "5s ann join on=round1", |_ask| {}),
+                ];
+            }
             vec![
                 row!(ChangeTour, "OutOfBounds", |args| args.change = TourChange::AddRound(parse_round(&["reject"]))),
                 row!(ChangeTour, "NoSuchShowtime", |args| args.tour = TourId::new(GROUP, 9)),
-                row!(ChangeTour, "AtCapacity", "5s org repeat 5 tour round fifo", |_ask| {}),
+                row!(ChangeTour, "AtCapacity", "5s org repeat 5 tour round fifo opens=90{}s", |_ask| {}),
             ]
         },
         weight: 0,
@@ -153,12 +166,17 @@ pub(super) fn entries() -> Vec<Entry> {
             {
                 return tour_command(tour, random_ballot_change(dice, model, round));
             }
-            match dice.below(6) {
+            match dice.below(8) {
                 0 => random_creation(dice),
                 1 => tour_command(tour, TourChange::AddRound(random_round(dice, soon))),
                 2 => tour_command(tour, TourChange::SetLimit(random_limit(dice))),
                 3 => tour_command(tour, TourChange::RenameRound(of.showtime, any::name(dice))),
                 4 => ShardCommand::CreateShowtime(CreateShowtime { showtime: tour.date(3), ..any::create(dice, 1) }),
+                5 => tour_command(tour, TourChange::RemoveRound(TOUR.round(dice.below(4) as u8).own_queue())),
+                6 => {
+                    let taken = dice.pick(&[0, 15_000, 30_000]);
+                    tour_command(tour, TourChange::AddRound(random_round(dice, taken)))
+                }
                 _ => join_command(TOUR.date(3)),
             }
         },

@@ -28,7 +28,8 @@ impl MachineAndModel {
             require_equal("limit", &found.limit, &wanted.limit)?;
             require_equal("current round", &found.current_round, &self.model.current_round(tour))?;
             let names: Vec<_> = found.rounds.iter().map(|it| it.name.clone()).collect();
-            require_equal("names", &names, &wanted.round_names)?;
+            let listed = self.model.listed_rounds(tour).into_iter();
+            require_equal("names", &names, &listed.map(|id| self.model.round_name(tour, id)).collect())?;
             let supply = |id| (id, self.model.date_supply(tour.first_round(), id));
             let dates: Vec<_> = self.model.dates_on_sale(tour).into_iter().map(supply).collect();
             require_equal("dates", &found.dates.iter().map(|it| (it.showtime, it.supply)).collect(), &dates)?;
@@ -105,6 +106,9 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
         let earlier = before.shows.get(&round).map_or(&[][..], |it| &it.queue_order);
         require(show.queue_order.starts_with(earlier), "a place has changed")?;
     }
+    let ahead = after.rounds(TOUR).into_iter().filter(|round| after.shows[round].state != QueueState::Closed);
+    let openings = Vec::from_iter(ahead.filter_map(|round| after.shows[&round].sale.opens_at));
+    require(BTreeSet::from_iter(&openings).len() == openings.len(), "two rounds open together")?;
     let calling = after.rounds(TOUR).into_iter().map(|round| after.shows[&round].state);
     require(calling.filter(|it| matches!(it, QueueState::Open | QueueState::Paused)).count() <= 1, "two rounds call")?;
     require(after.dates(TOUR).iter().all(|date| after.shows[date].tickets.is_empty()), "a date has a queue")
