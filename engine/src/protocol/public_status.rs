@@ -45,6 +45,8 @@ pub struct SaleStatus {
     pub pass_rules: crate::PassRules,
     /// What the queue has left to sell.
     pub supply: crate::Supply,
+    /// Who is likely to get some of it. `None` unless a queue that sells seats is open or paused.
+    pub chances: Option<crate::Chances>,
     /// How many of each category's available seats are reserved wheelchair spaces and companion seats. A round has those
     /// of its date if only one is on sale.
     pub reserved: Vec<u32>,
@@ -84,6 +86,7 @@ impl PublicStatus {
             tour: None,
             pass_rules: crate::PassRules::default(),
             supply: crate::Supply::default(),
+            chances: None,
             reserved: Vec::new(),
             has_only_accessible: false,
         };

@@ -11,6 +11,7 @@
 mod attributes;
 mod audit;
 mod best;
+mod chances;
 mod compressed_showtime;
 mod compression;
 mod counter;

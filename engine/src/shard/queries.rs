@@ -397,6 +397,7 @@ impl Shard {
             self.attributes.get(&showtime.id).and_then(|it| it.code_owner).map(crate::QueueId::showtime);
         status.sale.queue = queue.queue.profile();
         status.sale.supply = self.supply(showtime);
+        status.sale.chances = self.chances(showtime);
         status.sale.reserved = self.showtimes[&priced].reserved_by_category();
         status.sale.has_only_accessible = showtime.has_only_accessible();
         status.sale.pass_rules = self.pass_rules(priced);

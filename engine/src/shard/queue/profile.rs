@@ -27,6 +27,20 @@ impl Queue {
         }
     }
 
+    /// The position of the `count`th person who waits, or 0 for nobody. Beyond the end, it is that of a later joiner.
+    pub(crate) fn position_of_nth_waiting(&self, count: u64) -> u64 {
+        match count.saturating_sub(self.returned_waiting()) {
+            0 => self.returned_position(count).unwrap_or(0),
+            // No queue has more tickets, and browsers compute exactly with such a number.
+            behind => self.gaps.nth_occupied(self.head.cursor, behind.min(u32::MAX.into())),
+        }
+    }
+
+    /// A position that has at least `count` people ahead of it, wherever those who left before the draw turn out to be.
+    pub(crate) fn position_after_waiting(&self, count: u64) -> u64 {
+        self.position_of_nth_waiting(count.saturating_add(1 + self.unplaced.len() as u64))
+    }
+
     /// A mark is left out if the previous one already gives its count within 5%.
     fn marks(&self) -> Vec<QueueMark> {
         let mut marks = Vec::new();

@@ -46,6 +46,11 @@ impl Queue {
         is_one.then(|| self.returned.waiting.range(..=place).count() as u64)
     }
 
+    /// The position of the waiting returned ticket with this 1-based rank.
+    pub(super) fn returned_position(&self, rank: u64) -> Option<u64> {
+        self.returned.waiting.keys().nth(usize::try_from(rank.checked_sub(1)?).ok()?).copied()
+    }
+
     /// Calls up to `count` returned tickets, in order of position.
     pub(super) fn call_again(&mut self, count: u64, claim_by: Timestamp, now: Timestamp) -> Vec<TicketNumber> {
         let mut called = Vec::new();

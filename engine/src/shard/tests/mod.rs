@@ -14,6 +14,7 @@ mod best;
 mod best_oracle;
 mod best_views;
 mod bounds;
+mod chances;
 mod commands;
 mod compression;
 mod corrections;
