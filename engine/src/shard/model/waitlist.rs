@@ -242,6 +242,13 @@ impl Model {
         };
         let wish =
             SeatRequest { quantity: args.quantity, category, together: args.together || is_wheelchair, is_wheelchair };
+        if is_wheelchair && show.seat_map.seats().all(|seat| seat.flags & SEAT_WHEELCHAIR == 0) {
+            return Err(bounds("wheelchair", "the venue has no wheelchair spaces"));
+        }
+        let mut wanted = (0..show.seat_map.categories.len() as u16).filter(|&it| category.is_none_or(|own| own == it));
+        if self.ranks_waitlists() && wanted.all(|it| self.has_ended(id, CategoryId(it))) {
+            return Err(bounds("category", "its last entry day has ended"));
+        }
         if let Some(entry) = self.entries.iter().find(|entry| entry.showtime == id && entry.user == args.user) {
             if entry.wish != wish {
                 return Err(Refusal::AlreadyExists);
@@ -260,9 +267,6 @@ impl Model {
         let mut queue = self.queue_of(id);
         if is_wheelchair {
             queue = self.tour_of(id).map_or(Some(id), |tour| self.last_round(tour)).ok_or(Refusal::WaitlistNotOpen)?;
-            if self.shows[&queue].has_queue() && !self.has_place_in(queue, args.user) {
-                return Err(Refusal::NoSuchTicket);
-            }
         } else if !is_open || !self.has_last_round_opened(id) {
             return Err(Refusal::WaitlistNotOpen);
         }
@@ -272,18 +276,14 @@ impl Model {
         if self.entries.iter().any(|entry| entry.showtime == id && self.linked_users(args.user).contains(&entry.user)) {
             return Err(Denial::HasPlace.into());
         }
-        if is_wheelchair && show.seat_map.seats().all(|seat| seat.flags & SEAT_WHEELCHAIR == 0) {
-            return Err(bounds("wheelchair", "the venue has no wheelchair spaces"));
-        }
-        let mut wanted = (0..show.seat_map.categories.len() as u16).filter(|&it| category.is_none_or(|own| own == it));
-        if self.ranks_waitlists() && wanted.all(|it| self.has_ended(id, CategoryId(it))) {
-            return Err(bounds("category", "its last entry day has ended"));
+        if is_wheelchair && self.shows[&queue].has_queue() && !self.has_place_in(queue, args.user) {
+            return Err(Refusal::NotAdmitted);
         }
         self.check_buyer_limit(id, args.user, args.quantity, 0)?;
-        self.check_entry_address(id, email, args.quantity)?;
         if !is_wheelchair && show.offers_due.is_none() && self.places_on_offer(id, wish).is_some() {
             return Err(Refusal::SeatsFit);
         }
+        self.check_entry_address(id, email, args.quantity)?;
         self.entries_made += 1;
         let entry = OfferId::new(self.group, self.entries_made);
         let place = self.round_to_rank_by(id).and_then(|round| self.unused_place(round, args.user));

@@ -157,11 +157,7 @@ impl Shard {
             return Err(self.wrong_queue_state(id));
         }
         let queue = if kind == EntryKind::Wheelchair {
-            let queue = self.queue_of_wheelchair_users(showtime).ok_or(Refusal::WaitlistNotOpen)?;
-            if queue.sale().method != Method::Passthrough && !self.has_place_in(queue.id.own_queue(), user) {
-                return Err(Refusal::NoSuchTicket);
-            }
-            queue
+            self.queue_of_wheelchair_users(showtime).ok_or(Refusal::WaitlistNotOpen)?
         } else if (kind == EntryKind::Immediate || self.is_waitlist_open(showtime)) && self.has_last_round_opened(id) {
             self.queue(self.queue_of(id))
         } else {
@@ -170,7 +166,9 @@ impl Shard {
         if !queue.has_active_ticket(user) {
             self.check_gate(queue.id.own_queue(), user)?;
         }
-        Ok(self.require_single_position(user, |other| showtime.waitlist.has(other))?)
+        self.require_single_position(user, |other| showtime.waitlist.has(other))?;
+        let needs_place = kind == EntryKind::Wheelchair && queue.sale().method != Method::Passthrough;
+        if needs_place && !self.has_place_in(queue.id.own_queue(), user) { Err(Refusal::NotAdmitted) } else { Ok(()) }
     }
 
     fn ended_categories(&self, id: ShowtimeId) -> Vec<CategoryId> {
@@ -213,6 +211,7 @@ impl Shard {
         let category = showtime.category_named("category", args.category.as_deref())?;
         let is_wheelchair = kind == EntryKind::Wheelchair;
         let wish = SeatRequest { quantity, category, together: args.together || is_wheelchair };
+        self.check_may_be_offered(showtime, wish, kind)?;
         if let Some(counter) = showtime.waitlist.entry_of(user) {
             let is_same = self.entries.get(counter).is_some_and(|entry| entry.wish == wish)
                 && self.priority_of(counter).is_wheelchair == is_wheelchair;
@@ -221,13 +220,7 @@ impl Shard {
             return if is_same { Ok(Outcome::Waitlisted { entry, ahead }) } else { Err(Refusal::AlreadyExists) };
         }
         self.check_may_join(showtime, user, kind)?;
-        self.check_may_be_offered(showtime, wish, kind)?;
         self.check_buyer_limit(showtime, user, quantity, 0)?;
-        if let Some(email) = email
-            && rules.ranks_waitlists
-        {
-            self.check_address_limit(id, email, quantity)?;
-        }
         // While offers are pending, free seats are reserved for the waitlist, so the buyer cannot hold them directly.
         if !is_wheelchair
             && showtime.offers_due().is_none()
@@ -235,6 +228,11 @@ impl Shard {
             && showtime.satisfy(wish, rules).is_some()
         {
             return Err(Refusal::SeatsFit);
+        }
+        if let Some(email) = email
+            && rules.ranks_waitlists
+        {
+            self.check_address_limit(id, email, quantity)?;
         }
         if showtime.waitlist.len() >= self.state.bounds.waitlist_len_max {
             return Err(Refusal::AtCapacity { what: "entries of the waitlist".into() });
