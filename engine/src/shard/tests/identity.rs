@@ -117,9 +117,10 @@ fn waitlist_enforces_eligibility_and_limits() {
         2s bob waitlist 1 category=front                          => refused: this person has a place in this line already
         2s bob hold B1                                            => h1 of bob: B1, 3000 until 302s
         3s org unblock A1 A2                                      => unblocked camera: A1 A2
-        3s org show w1                                            => no entry
+        3s org show w1                                            => w1 waiting for 2, 0 ahead
         3s org show seats                                         => A ..###### B h....... floor 0 held 0 sold of 10
-        3s ann waitlist 2 category=front                          => refused: the seat limit per buyer is 2, with 1 already held or bought
+        4s bob release h1                                         => done
+        4s org show w1                                            => w1 offered h2
     "#]]);
 }
 

@@ -63,6 +63,7 @@ mod transactions;
 mod visits;
 mod wait_estimate;
 mod waitlist;
+mod waitlist_order;
 
 use super::rows::ShardLoader;
 use crate::bounds::Bounds;

@@ -46,6 +46,7 @@ use crate::shard::model::{Model, ModelShowtime, ModelTicketState};
 use crate::testing::precedence::{Case, Row, in_order, sorted_samples};
 use crate::testing::rng::SeededRng;
 use any::Targets;
+pub(super) use passes::create_with_wheelchair_space;
 use std::sync::LazyLock;
 
 /// The test specification of one command.

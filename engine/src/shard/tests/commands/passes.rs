@@ -13,6 +13,7 @@ pub(super) fn entries() -> Vec<Entry> {
     vec![
         set_waitlist_terms(),
         enter_waitlist(),
+        request_wheelchair_space(),
         record_scans(),
         transfer_pass(),
         accept_pass_transfer(),
@@ -146,6 +147,7 @@ fn enter_waitlist() -> Entry {
                     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
                     ["B1", "B2"].into_iter().for_each(|seat| showtime.unblock(seat_id(seat)));
                 }),
+                with_setup(row!(EnterWaitlist, "AddressLimit", |_ask| {}), |world| fill_address(world, showtime_id())),
                 with_setup(row!(EnterWaitlist, "AtCapacity", |_ask| {}), |world| {
                     world.shard.state.bounds.waitlist_len_max = 1
                 }),
@@ -164,6 +166,90 @@ fn enter_waitlist() -> Entry {
                 false => enter(request, some_address(dice)),
             }
         },
+    }
+}
+
+/// Puts the address of the valid cases over its limit.
+fn fill_address(world: &mut World, id: ShowtimeId) {
+    let command = ShardCommand::CountAddresses(CountAddresses { showtime: id, counts: true });
+    // A closed sale refuses the entry for another reason.
+    let _ = apply_request(world, None, command);
+    let rules = world.shard.state.rules();
+    let showtime = world.shard.showtimes.get_mut(&id).unwrap();
+    showtime.addresses.insert(showtime.address_key("a@b.example", rules), 100);
+}
+
+/// Creates an open queue with a waitlist. A1 is a wheelchair space, A2 its companion seat, and only B1 is on sale too.
+pub(in crate::shard::tests) fn create_with_wheelchair_space(world: &mut World, showtime: ShowtimeId) {
+    let mut map = SeatMap::clone(&small_venue());
+    map.areas.clear();
+    let seats = &mut map.sections[0].rows[0].seats;
+    seats[0].flags = SEAT_WHEELCHAIR;
+    seats[1].flags = SEAT_COMPANION;
+    let sale = Sale { method: Method::Fifo, opens_at: Some(Timestamp(0)), waitlist: true, ..Sale::default() };
+    let ShardCommand::CreateShowtime(args) = create_showtime_command(sale) else { unreachable!("another command") };
+    let create = CreateShowtime { showtime, seat_map: map.into(), ..args };
+    apply_request(world, None, ShardCommand::CreateShowtime(create)).unwrap();
+    let seats = (2..8).chain(9..16).map(SeatId).collect();
+    let block = BlockSeats { showtime, seats, reason: "Stage".into(), channel: None };
+    apply_request(world, None, ShardCommand::BlockSeats(block)).unwrap();
+}
+
+fn request_wheelchair_space() -> Entry {
+    const SECOND: ShowtimeId = ShowtimeId::new(GROUP, 2);
+    fn for_space(command: ShardCommand) -> ShardCommand {
+        let ShardCommand::EnterWaitlist(args) = command else { unreachable!("another command") };
+        ShardCommand::RequestWheelchairSpace(args)
+    }
+    fn change_second(world: &mut World, change: fn(&mut Sale)) {
+        let showtime = world.shard.showtimes.get_mut(&SECOND).unwrap();
+        let mut sale = showtime.sale().clone();
+        change(&mut sale);
+        showtime.set_sale(sale);
+    }
+    let request = |showtime, user| {
+        let request = JoinWaitlist { showtime, user, quantity: 2, category: Some("back".into()), together: false };
+        for_space(enter(request, "a@b.example"))
+    };
+    Entry {
+        verb: "wheelchair",
+        read: |line| for_space(read("enter", line)),
+        samples: vec![(10_536, request(SHOWTIME, USER))],
+        valid_cases: vec![(request(SECOND, user_id("fay")), |world| {
+            create_with_wheelchair_space(world, SECOND);
+            script(world, "5s fay join on=2; 5s gus join on=2; 5s gus wheelchair 1 on=2");
+        })],
+        refusal_cases: |_| {
+            vec![
+                row!(RequestWheelchairSpace, "OutOfBounds", |args| args.contact.as_mut().unwrap().email = None),
+                row!(RequestWheelchairSpace, "NoSuchShowtime", |args| args.request.showtime = unknown_showtime()),
+                exclusive_with(
+                    row!(RequestWheelchairSpace, "AlreadyExists", |args| args.request.user = user_id("gus")),
+                    &["WrongQueueState", "NotAdmitted"],
+                ),
+                with_setup(row!(RequestWheelchairSpace, "SaleRejects", |_ask| {}), |world| {
+                    change_second(world, |sale| sale.method = Method::Reject);
+                }),
+                with_setup(row!(RequestWheelchairSpace, "NoWaitlist", |_ask| {}), |world| {
+                    change_second(world, |sale| sale.waitlist = false);
+                }),
+                row!(RequestWheelchairSpace, "WrongQueueState", "5s org close on=2", |_ask| {}),
+                row!(RequestWheelchairSpace, "NotAdmitted", |args| args.request.user = user_id("ivy")),
+                with_setup(row!(RequestWheelchairSpace, "BuyerLimit", |_ask| {}), |world| {
+                    let showtime = world.shard.showtimes.get_mut(&SECOND).unwrap();
+                    showtime.buyers.entry(user_id("fay")).or_default().taken = 100;
+                }),
+                with_setup(row!(RequestWheelchairSpace, "AddressLimit", |_ask| {}), |world| {
+                    fill_address(world, SECOND)
+                }),
+                with_setup(row!(RequestWheelchairSpace, "AtCapacity", |_ask| {}), |world| {
+                    world.shard.state.bounds.waitlist_len_max = 1;
+                }),
+            ]
+        },
+        weight: 0,
+        may_have_effect: |_, show| show.sale.waitlist,
+        generate: |dice, model, of| for_space(generate("EnterWaitlist", dice, model, of)),
     }
 }
 

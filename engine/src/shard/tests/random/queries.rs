@@ -160,6 +160,13 @@ impl MachineAndModel {
         for wanted in model.entry_views() {
             args(ShardQuery::Waitlist(wanted.entry), ShardAnswer::Waitlist(Some(wanted)))?;
         }
+        for id in model.entry_ids() {
+            args(ShardQuery::WaitlistRank(id), ShardAnswer::WaitlistRank(model.waitlist_rank(id)))?;
+            args(
+                ShardQuery::EndedWaitlistEntry(id),
+                ShardAnswer::EndedWaitlistEntry(model.ended_entry(id).map(Box::new)),
+            )?;
+        }
         Ok(())
     }
 

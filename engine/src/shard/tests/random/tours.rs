@@ -181,3 +181,36 @@ fn machine_and_model_agree_on_pass_terms() {
     });
     assert!(tally.events.contains_key(&EventKind::TicketsReleased) && tally.done["TransferPass"] > 0, "{tally:?}");
 }
+
+/// The model asserts that no offer passes over a better-ranked entry.
+#[test]
+fn machine_and_model_agree_on_waitlists() {
+    let more = [
+        ("EnterWaitlist", 12),
+        ("RequestWheelchairSpace", 5),
+        ("LeaveWaitlist", 2),
+        ("UnblockSeats", 6),
+        ("BlockSeats", 2),
+    ];
+    let tally = run_tours(&more, 15_000, |dice, mut dates| {
+        let mut opened = Vec::new();
+        for command in &mut dates {
+            let ShardCommand::CreateShowtime(date) = command else { continue };
+            date.sale.waitlist = true;
+            let showtime = date.showtime;
+            let terms = WaitlistTerms { offer_ttl: Millis(20_000), is_open: true };
+            opened.push(ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms }));
+            // The first seats include a wheelchair space, if the venue has any.
+            let seats = (3..date.seat_map.seat_count() as u32).map(SeatId).collect();
+            opened.push(ShardCommand::BlockSeats(BlockSeats {
+                showtime,
+                seats,
+                reason: "Stage".into(),
+                channel: None,
+            }));
+        }
+        [vec![random_creation(dice)], dates, opened].concat()
+    });
+    assert!(tally.events.get(&EventKind::WaitlistOffered) >= Some(&20), "{tally:?}");
+    assert!(tally.done.contains_key("RequestWheelchairSpace"), "{tally:?}");
+}
