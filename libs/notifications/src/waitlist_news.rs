@@ -1,24 +1,49 @@
-//! Tells a buyer on the waitlist of a new date or a cancellation.
+//! Tells a buyer on the waitlist that their entry has begun or ended, or of a new date or a cancellation.
 
 use crate::booking_details::{BookingDetails, Show};
 use crate::composer::{Composer, TurnNotification, language_of, link_for_sms};
 use crate::email::{Email, blank_view};
 use crate::error::ComposeError;
 use crate::waitlist_offer::SHORT_TITLE_LEN;
-use vestibule_engine::{Event, EventRecord, GetBuyerContact, GetWaitlistEntry, News};
+use vestibule_engine::{
+    EntryEnding, Event, EventRecord, GetBuyerContact, GetEndedWaitlistEntry, GetWaitlistEntry, News,
+};
 use vestibule_web::views::{EmailButton, EmailView};
 
+/// The part of a text's key that says why an entry has ended.
+const fn key_of(ending: EntryEnding) -> &'static str {
+    match ending {
+        EntryEnding::Left => "left",
+        EntryEnding::OfferExpired => "expired",
+        EntryEnding::SaleEnded => "closed",
+        EntryEnding::Replaced => "replaced",
+        EntryEnding::Canceled => "canceled",
+        EntryEnding::OverLimit => "limit",
+        EntryEnding::Revoked => "revoked",
+    }
+}
+
 impl Composer {
-    /// Composes the notification for an [`Event::WaitlistInformed`], unless its buyer has left or was erased.
+    /// Composes the notification for an event about an entry, unless it is out of date or the address was erased.
     pub async fn waitlist_news(&self, record: &EventRecord) -> Result<Option<TurnNotification>, ComposeError> {
         let Some(showtime) = record.showtime else { return Ok(None) };
         let contact_of = async |entry| self.cluster().read(GetWaitlistEntry(entry)).await.map(|found| found?.contact);
+        let mut ending = None;
         let (kind, contact) = match record.event {
             Event::WaitlistInformed { user, news: News::CalledOff, .. } => {
                 ("canceled", self.cluster().read(GetBuyerContact(showtime, user)).await?)
             }
             Event::WaitlistInformed { entry, .. } => ("moved", contact_of(entry).await?),
             Event::WaitlistJoined { entry, .. } => ("joined", contact_of(entry).await?),
+            Event::WaitlistExpired { entry, user } | Event::WaitlistLeft { entry, user } => {
+                // Entry ids can repeat after a backup is restored.
+                let found = self.cluster().read(GetEndedWaitlistEntry(entry)).await?;
+                let Some(ended) = found.filter(|it| it.user == user && it.showtime == showtime) else {
+                    return Ok(None);
+                };
+                ending = Some(key_of(ended.ending));
+                (if ended.ending == EntryEnding::Canceled { "canceled" } else { "unlisted" }, Some(ended.contact))
+            }
             _ => return Ok(None),
         };
         let Some(contact) = contact else { return Ok(None) };
@@ -34,11 +59,11 @@ impl Composer {
         let link = link_for_sms(&link, language);
         let subject = |title: &str| words.say(&format!("email-{kind}-subject"), &[("show", title), ("date", &date)]);
         let text = format!("{} {link}", subject(&show.title.chars().take(SHORT_TITLE_LEN).collect::<String>()));
-        let reason = (kind != "joined" && !show.reason.is_empty())
+        let reason = (matches!(kind, "moved" | "canceled") && !show.reason.is_empty())
             .then(|| words.say("email-reason", &[("reason", &show.reason)]));
         let view = EmailView {
             head: words.word(&format!("email-waitlist-{kind}-head")),
-            paragraphs: vec![vec![words.word(&format!("email-waitlist-{kind}-text"))]],
+            paragraphs: vec![vec![words.word(&format!("email-waitlist-{}-text", ending.unwrap_or(kind)))]],
             said: reason.into_iter().collect(),
             show: vec![show.title.clone(), date.clone(), show.location.clone()],
             button: (kind != "canceled")

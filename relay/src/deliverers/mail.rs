@@ -80,7 +80,15 @@ impl MailDeliverer {
             return pass_transfers::compose(&self.composer, &self.unconfirmed, transfer, delivery).await;
         }
         Ok(match (&record.event, self.stream) {
-            (Event::WaitlistJoined { .. }, _) => {
+            (Event::WaitlistExpired { .. }, _) => {
+                let email = self.composer.waitlist_news(record).await?.and_then(|it| it.letter);
+                if email.as_ref().is_some_and(|email| !self.quota.allows(&email.to, id)) {
+                    return Err(Failure::Later("the address has reached its hourly limit".to_owned()));
+                }
+                email
+            }
+            // Anybody can repeat these for a stranger's address, so those above the quota are dropped.
+            (Event::WaitlistJoined { .. } | Event::WaitlistLeft { .. }, _) => {
                 let email = self.composer.waitlist_news(record).await?.and_then(|it| it.letter);
                 email.filter(|email| self.quota.allows(&email.to, id))
             }
@@ -312,7 +320,10 @@ impl Deliverer for MailDeliverer {
             if !entrants.is_empty() {
                 return Ok(entrants);
             }
-            if let Event::WaitlistJoined { entry, .. } = record.event {
+            if let Event::WaitlistJoined { entry, .. }
+            | Event::WaitlistLeft { entry, .. }
+            | Event::WaitlistExpired { entry, .. } = record.event
+            {
                 return Ok(turns::route_entry(record, entry));
             }
             if let Some(transfer) = pass_transfers::transfer_of(&record.event) {

@@ -65,7 +65,7 @@ impl Stream {
                 News::Moved | News::CalledOff => Self::Announcements,
                 News::Reminder | News::Message(_) => Self::Bulk,
             },
-            Event::WaitlistJoined { .. } => Self::Bulk,
+            Event::WaitlistJoined { .. } | Event::WaitlistLeft { .. } | Event::WaitlistExpired { .. } => Self::Bulk,
             Event::BallotEnded { .. } => Self::Entrants,
             _ => return None,
         })

@@ -17,6 +17,8 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::WaitlistJoined { .. }
         | Event::WaitlistOffered { .. }
         | Event::WaitlistInformed { .. }
+        | Event::WaitlistLeft { .. }
+        | Event::WaitlistExpired { .. }
         | Event::TicketsWithdrawn { .. }
         | Event::SaleVoided { .. }
         | Event::BuyerChanged { .. }
