@@ -136,6 +136,8 @@ codes! {
     409 SeatsUnavailable "seats_unavailable" "Somebody else has some of the seats. `seats` names them.";
     409 NoSeatsFit "no_seats_fit" "No available seats match the request.";
     409 AreaFull "area_full" "The area has only `available` places left.";
+    409 CapReached "cap_reached" "The round's cap leaves only `available` more places on this date. A later round may sell the rest.";
+    409 SeatsPromised "seats_promised" "Only `available` more places can be held, because the winners of a ballot still need the others.";
     409 HoldHasOrder "hold_has_order" "The hold already has an order.";
     409 HoldTotalReached "hold_total_reached" "The hold cannot be extended any further.";
     409 WrongOrderState "wrong_order_state" "Not allowed in the order's current state, given in `state`.";

@@ -50,6 +50,8 @@ impl Code {
             Refusal::LeavesOrphan { .. } => Self::LeavesOrphan,
             Refusal::NoSeatsFit => Self::NoSeatsFit,
             Refusal::AreaFull { .. } => Self::AreaFull,
+            Refusal::CapReached { .. } => Self::CapReached,
+            Refusal::SeatsPromised { .. } => Self::SeatsPromised,
             Refusal::HoldHasOrder => Self::HoldHasOrder,
             Refusal::HoldTotalReached => Self::HoldTotalReached,
             Refusal::WrongOrderState { .. } => Self::WrongOrderState,

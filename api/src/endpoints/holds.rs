@@ -12,6 +12,8 @@ const SEATS: &[Code] = &[
     Code::SeatsUnavailable,
     Code::NoSeatsFit,
     Code::AreaFull,
+    Code::CapReached,
+    Code::SeatsPromised,
     Code::NoSuchSeat,
     Code::NoSuchArea,
     Code::NoSuchCategory,

@@ -131,7 +131,7 @@ impl Shard {
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;
             }
-            Due::Purge(_) => return,
+            Due::Purge(_) | Due::AccessibleRelease(_) | Due::BasketRelease(_) => return,
         };
         let hold = self.holds.get_mut(hold.counter()).expect("a live hold has a deadline");
         hold.expires_at = at;

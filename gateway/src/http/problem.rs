@@ -230,7 +230,9 @@ fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -
             PricingRefusal::PromoCodeUnknown | PricingRefusal::PromoCodeExpired | PricingRefusal::PromoCodeUsedUp,
         ) => problem.with("field", "promoCode"),
         Refusal::MoreThanDue { due } => problem.with("due", due),
-        Refusal::AreaFull { available } => problem.with("available", available),
+        Refusal::AreaFull { available } | Refusal::CapReached { available } | Refusal::SeatsPromised { available } => {
+            problem.with("available", available)
+        }
         Refusal::WrongOrderState { state } => problem.with("state", state.as_str()),
         _ => problem,
     }

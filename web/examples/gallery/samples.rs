@@ -647,6 +647,8 @@ fn notices() -> Vec<Notice> {
         Notice::TooManySeats { max: 6 },
         Notice::BuyerLimit { max: 6, taken: 4 },
         Notice::AreaFull { available: 1 },
+        Notice::CapReached { available: 1 },
+        Notice::SeatsPromised { available: 0 },
         Notice::NothingChosen,
         Notice::NeedNotStated,
         Notice::NoSuchCode,

@@ -30,6 +30,16 @@ pub enum Notice {
         /// The free places.
         available: u32,
     },
+    /// The round's cap leaves fewer places than requested (`cap_reached`).
+    CapReached {
+        /// How many more places the buyer can take.
+        available: u32,
+    },
+    /// The winners of a ballot still need some of the places (`seats_promised`).
+    SeatsPromised {
+        /// How many more places the buyer can take.
+        available: u32,
+    },
     /// The form named no seats, or seats that do not exist.
     NothingChosen,
     /// The choice has wheelchair spaces, and the buyer has not confirmed the need (`need_not_stated`).
@@ -113,6 +123,8 @@ impl From<RefusalInfo> for Notice {
             "too_many_seats" => Self::TooManySeats { max },
             "buyer_limit" => Self::BuyerLimit { max, taken: refusal.taken.unwrap_or_default() },
             "area_full" => Self::AreaFull { available: refusal.available.unwrap_or_default() },
+            "cap_reached" => Self::CapReached { available: refusal.available.unwrap_or_default() },
+            "seats_promised" => Self::SeatsPromised { available: refusal.available.unwrap_or_default() },
             "nothing_chosen" | "no_such_seat" | "no_such_area" => Self::NothingChosen,
             "need_not_stated" => Self::NeedNotStated,
             "no_such_code" => Self::NoSuchCode,

@@ -213,6 +213,18 @@ notice-area_full = { $available ->
    *[other] Dort sind nur noch { $available } Plätze frei.
 }
 notice-area_full-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger Tickets oder einen anderen Bereich.
+notice-cap_reached = { $available ->
+    [0] In dieser Runde gibt es für diesen Termin keine Tickets mehr.
+    [one] In dieser Runde gibt es für diesen Termin nur noch { $available } Ticket.
+   *[other] In dieser Runde gibt es für diesen Termin nur noch { $available } Tickets.
+}
+notice-cap_reached-next = Ihr Warenkorb ist unverändert. Die Plätze, die noch frei aussehen, werden in dieser Runde nicht verkauft.
+notice-seats_promised = { $available ->
+    [0] Die übrigen Tickets sind für die Gewinner der Verlosung reserviert.
+    [one] Es ist nur noch { $available } Ticket verfügbar. Die übrigen sind für die Gewinner der Verlosung reserviert.
+   *[other] Es sind nur noch { $available } Tickets verfügbar. Die übrigen sind für die Gewinner der Verlosung reserviert.
+}
+notice-seats_promised-next = Ihr Warenkorb ist unverändert. Tickets, die die Gewinner nicht kaufen, gehen wieder in den Verkauf.
 notice-nothing_chosen = Es war nichts ausgewählt.
 notice-nothing_chosen-next = Bitte treffen Sie eine Auswahl, und versuchen Sie es noch einmal.
 notice-need_not_stated = Dieser Platz ist für Menschen im Rollstuhl und ihre Begleitung reserviert.

@@ -213,6 +213,18 @@ notice-area_full = { $available ->
    *[other] Only { $available } tickets are left for that area.
 }
 notice-area_full-next = Your basket hasn’t changed. Please choose fewer tickets or another area.
+notice-cap_reached = { $available ->
+    [0] This round has no more tickets for this date.
+    [one] This round has only { $available } more ticket for this date.
+   *[other] This round has only { $available } more tickets for this date.
+}
+notice-cap_reached-next = Your basket hasn’t changed. The seats that still look free aren’t on sale in this round.
+notice-seats_promised = { $available ->
+    [0] The remaining tickets are reserved for ballot winners.
+    [one] Only { $available } more ticket is available. The others are reserved for ballot winners.
+   *[other] Only { $available } more tickets are available. The others are reserved for ballot winners.
+}
+notice-seats_promised-next = Your basket hasn’t changed. Tickets that the winners don’t buy go on sale again.
 notice-nothing_chosen = You haven’t selected anything.
 notice-nothing_chosen-next = Please select at least one and try again.
 notice-need_not_stated = That seat is reserved for wheelchair users and their companions.

@@ -331,9 +331,11 @@ impl Shard {
         self.schedule_calling_round(id);
     }
 
-    /// Reschedules the round that sells the seats of a tour's date.
-    pub(crate) fn schedule_calling_round(&mut self, date: ShowtimeId) {
-        if let Some(round) = self.tour_of_date(date).and_then(|tour| self.calling_round(tour)) {
+    /// Reschedules the calling round, whose supply depends on its tour's dates and on the turns of earlier ballots.
+    pub(crate) fn schedule_calling_round(&mut self, changed: ShowtimeId) {
+        if let Some(round) = self.tour_of(changed).and_then(|tour| self.calling_round(tour))
+            && round.id != changed
+        {
             self.schedule_step(round.id);
         }
     }
