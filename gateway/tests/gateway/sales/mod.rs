@@ -16,6 +16,7 @@ mod organisers;
 mod readiness;
 mod readiness_links;
 mod replacements;
+mod round_queues;
 pub(crate) mod runs;
 mod sale_phases;
 mod same_sale;

@@ -1,45 +1,7 @@
-//! A performance's phases and entry days, and its settings across dates.
+//! The page that applies a performance's settings to other dates.
 
-use super::{Forms, Moment, Money, PageView, PagerView, PriceBand, ProviderOption, SaleSchedule, Show};
+use super::{Forms, Moment, Money, PageView, PagerView, Show};
 use serde::Serialize;
-
-/// A sale's phases.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct PhasesPage {
-    pub show: Show,
-    pub forms: Forms,
-    pub bands: Vec<PriceBand>,
-    /// How many phases are saved.
-    pub saved: usize,
-    /// How many the form has fields for.
-    pub rows: usize,
-    pub providers: Vec<ProviderOption>,
-}
-
-impl PageView for PhasesPage {
-    fn template(&self) -> &'static str {
-        "organiser/phases.html"
-    }
-}
-
-/// A performance's entry days.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct EntryDaysPage {
-    pub show: Show,
-    pub forms: Forms,
-    pub schedule: Option<SaleSchedule>,
-    pub bands: Vec<PriceBand>,
-    /// How many days are saved.
-    pub saved: usize,
-    /// How many the form has fields for.
-    pub rows: usize,
-}
-
-impl PageView for EntryDaysPage {
-    fn template(&self) -> &'static str {
-        "organiser/days.html"
-    }
-}
 
 /// The preview from which staff apply settings to other dates.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
