@@ -89,6 +89,34 @@ words! {
         Archived = "archived",
     }
 
+    /// Why a queue has no open places.
+    Shortage {
+        /// The tour has no date on sale.
+        NoDates = "noDates",
+        /// The free places are kept for the winners of a ballot.
+        Promised = "promised",
+        /// The remaining places are held, and may come back.
+        InBaskets = "inBaskets",
+        /// The round has sold as many places as its cap allows.
+        CapReached = "capReached",
+        /// Only reserved wheelchair spaces and companion seats are left.
+        OnlyAccessible = "onlyAccessible",
+        /// Everything is sold or blocked.
+        SoldOut = "soldOut",
+    }
+
+    /// Whether tickets will be left at a waiting buyer's turn.
+    Chance {
+        /// Tickets are expected to be left.
+        Likely = "likely",
+        /// It depends on what the people ahead buy.
+        Uncertain = "uncertain",
+        /// Too few people have bought for an estimate.
+        TooEarly = "tooEarly",
+        /// Tickets are expected to be gone.
+        VeryUnlikely = "veryUnlikely",
+    }
+
     /// The state of a queue ticket.
     TicketState {
         /// The queue has not opened.

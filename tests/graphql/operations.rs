@@ -237,3 +237,23 @@ async fn queue_of_a_date_has_its_tour() {
     assert_eq!(found["rounds"][0], json!({"name": "Presale", "state": "OPEN", "entry": {"admits": "INVITED"}}));
     assert_eq!([&found["maxSeatsPerBuyer"], &found["dates"][2]["available"]], [4, 15]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn queue_and_waiting_ticket_have_supply_and_chances() {
+    let world = World::new().with_graphql();
+    let sale = json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1}});
+    let show = world.showtime(sale).await;
+    let join = format!("mutation {{ joinQueue(showtimeId: '{show}') {{ chance supply {{ open }} }} }}");
+    let mut tickets = Vec::new();
+    for _ in 0..3 {
+        tickets.push(world.graphql().token(&world.guest().await).data(&join).await["joinQueue"].take());
+        world.advance(std::time::Duration::from_secs(5)).await;
+    }
+    // The 15 places are enough for two buyers at the limit of six.
+    assert_eq!(tickets[1], json!({"chance": "LIKELY", "supply": {"open": 15}}));
+    assert_eq!(tickets[2]["chance"], "TOO_EARLY");
+    let fields = "supply { open shortage } chances { likelyUntil unlikelyFrom }";
+    let data = world.graphql().data(&format!("{{ queue(showtimeId: '{show}') {{ {fields} }} }}")).await;
+    assert_eq!(data["queue"]["supply"], json!({"open": 15, "shortage": null}));
+    assert_eq!(data["queue"]["chances"], json!({"likelyUntil": 2, "unlikelyFrom": null}));
+}

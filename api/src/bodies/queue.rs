@@ -1,9 +1,10 @@
 //! Queue tickets, admissions and the organiser's message.
 
+use super::queue_status::SupplyBody;
 use crate::ids::{ShowtimeId, TicketId};
 use crate::time::Time;
 use crate::token::Token;
-use crate::words::TicketState;
+use crate::words::{Chance, TicketState};
 use serde::{Deserialize, Serialize, Serializer};
 use utoipa::ToSchema;
 
@@ -20,8 +21,16 @@ pub struct TicketBody {
     pub place: Option<u64>,
     /// The number of positions ahead of this ticket. `null` before the queue opens.
     pub ahead: Option<u64>,
-    /// The estimated time until the ticket is called, which starts the buyer's turn.
+    /// The estimated time until the ticket is called, which starts the buyer's turn. `null` if `chance` is `veryUnlikely`.
     pub eta_seconds: Option<u64>,
+    /// Whether tickets will be left at the buyer's turn. Present while they wait in a queue that sells seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub chance: Option<Chance>,
+    /// What the queue has left to sell. Present with `chance`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub supply: Option<SupplyBody>,
     /// The deadline for claiming the ticket, once it is called.
     pub claim_by: Option<Time>,
     /// The deadline for choosing seats, once the ticket is claimed.

@@ -7,7 +7,7 @@ use super::tours::TourBody;
 use crate::ids::ShowtimeId;
 use crate::money::MoneyBody;
 use crate::time::Time;
-use crate::words::{Hex, QueueState};
+use crate::words::{Hex, QueueState, Shortage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -41,6 +41,14 @@ pub struct QueueStatusBody {
     /// The organiser's message to everyone in the queue.
     pub message: Option<String>,
     pub availability: Vec<AvailabilityBody>,
+    /// What the queue has left to sell. A tour's date shows the current round's supply on that date. A room has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub supply: Option<SupplyBody>,
+    /// Present while a queue that sells seats is open or paused. It does not change `detailsVersion`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub chances: Option<ChancesBody>,
     /// SHA-256 of the draw's secret, published before anybody joins.
     #[schema(value_type = Hex)]
     pub commitment: String,
@@ -95,7 +103,35 @@ pub struct QueueStatusBody {
 pub struct AvailabilityBody {
     pub category: String,
     pub available: u32,
+    /// How many of those are wheelchair spaces and companion seats that are not on general sale yet.
+    #[serde(default)]
+    pub reserved: u32,
     pub price: MoneyBody,
+}
+
+/// What a queue has left to sell. Seats and standing places count alike, and no place counts twice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SupplyBody {
+    /// The places that any buyer of this queue may take now.
+    pub open: u64,
+    /// The places that would be open if all baskets and unpaid orders were released.
+    pub held: u64,
+    /// The places that are kept for the winners of a ballot.
+    pub promised: u64,
+    /// The free wheelchair spaces and companion seats that are not on general sale yet.
+    pub reserved: u64,
+    /// Why nothing is open. `null` if something is.
+    pub shortage: Option<Shortage>,
+}
+
+/// Two queue positions that say who is likely to find tickets. Those between them are uncertain.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct ChancesBody {
+    /// The last position that is likely to find tickets, or 0 if there is none.
+    pub likely_until: u64,
+    /// The first position that is very unlikely to find tickets. `null` while it is too early to say.
+    pub unlikely_from: Option<u64>,
 }
 
 /// The expected speed of an open queue. Calling `n` more people takes

@@ -149,6 +149,8 @@ pub struct TourDateBody {
     pub available: u32,
     /// Held places may become available again.
     pub held: u32,
+    /// Why the round has no available places on this date. `null` if it has some.
+    pub shortage: Option<crate::words::Shortage>,
     pub min_price: Option<MoneyBody>,
     pub max_price: Option<MoneyBody>,
     pub waitlist: bool,

@@ -2,14 +2,18 @@
 
 use crate::bodies::pass_terms::PassTermsBody;
 use crate::bodies::queue::TicketBody;
-use crate::bodies::queue_status::{AvailabilityBody, QueuePace, QueueStatusBody, StatusPhase, StatusPrice, StatusTier};
+use crate::bodies::queue_status::{
+    AvailabilityBody, ChancesBody, QueuePace, QueueStatusBody, StatusPhase, StatusPrice, StatusTier, SupplyBody,
+};
 use crate::bodies::teams::EntryBody;
 use crate::hex::hex;
 use crate::pace::{poll_after_secs, refresh_after_secs};
 use crate::since::history_name;
 use crate::time::Time;
 use crate::token::Token;
-use vestibule_engine::{Method, Millis, Money, QueueState, SalePhase, SaleStatus, ShowtimeView, TicketView, Tier};
+use vestibule_engine::{
+    Chance, Chances, Method, Millis, Money, QueueState, SalePhase, SaleStatus, ShowtimeView, Supply, TicketView, Tier,
+};
 
 impl TicketBody {
     /// `wait` is the time until the queue opens, if known. It is used to compute the polling interval.
@@ -22,11 +26,36 @@ impl TicketBody {
             place: ticket.place,
             ahead: ticket.ahead,
             eta_seconds: ticket.eta_secs,
+            chance: None,
+            supply: None,
             claim_by: ticket.claim_by.map(Time::from),
             session_expires_at: ticket.session_expires_at.map(Time::from),
             poll_after_seconds: Some(poll_after_secs(ticket, wait) as f64),
             ticket_token: ticket_token.map(Token::from),
         }
+    }
+
+    /// Adds the chance of a ticket that waits in this sale. A waiting time would mislead a buyer who has hardly any.
+    pub fn add_chance(&mut self, sale: &SaleStatus) {
+        let Some((place, chances)) = self.place.zip(sale.chances) else { return };
+        let chance = chances.of(place);
+        self.chance = Some(chance.into());
+        self.supply = Some(sale.supply.into());
+        if chance == Chance::VeryUnlikely {
+            self.eta_seconds = None;
+        }
+    }
+}
+
+impl From<Supply> for SupplyBody {
+    fn from(Supply { open, held, promised, reserved, shortage, .. }: Supply) -> Self {
+        Self { open, held, promised, reserved, shortage: shortage.map(Into::into) }
+    }
+}
+
+impl From<Chances> for ChancesBody {
+    fn from(Chances { likely_until, unlikely_from }: Chances) -> Self {
+        Self { likely_until, unlikely_from }
     }
 }
 
@@ -47,9 +76,10 @@ impl QueueStatusBody {
         details_version: u32,
         terms_version: u32,
     ) -> Self {
-        let availability = view.availability.iter().map(|counts| AvailabilityBody {
+        let availability = view.availability.iter().enumerate().map(|(index, counts)| AvailabilityBody {
             category: counts.name.clone(),
             available: counts.available,
+            reserved: sale.reserved.get(index).copied().unwrap_or(0),
             price: counts.price.into(),
         });
         Self {
@@ -68,6 +98,8 @@ impl QueueStatusBody {
             rate_achieved: view.rate_achieved,
             message: view.message.clone(),
             availability: availability.collect(),
+            supply: Some(sale.supply.into()),
+            chances: sale.chances.map(ChancesBody::from),
             commitment: hex(&view.commitment),
             history: history_name(history),
             sequence: view.sequence,

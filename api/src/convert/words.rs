@@ -19,6 +19,8 @@ from_engine! {
     QueueState => QueueState [Scheduled Prequeue Open Paused Closed];
     SeatState => SeatState [Available Held Sold Blocked];
     ShowtimeState => ShowtimeState [Provisioning Active Archived];
+    Shortage => Shortage [NoDates Promised InBaskets CapReached OnlyAccessible SoldOut];
+    Chance => Chance [Likely Uncertain TooEarly VeryUnlikely];
     TicketState => TicketState [Prequeue Waiting Called Shopping Done Left Expired Closed];
     OrderState => OrderState [PendingPayment Completed Canceled Expired RefundDue Refunded];
     NodeState => NodeState [Active Draining Leaving Removed];

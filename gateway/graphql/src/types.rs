@@ -116,10 +116,68 @@ pub(crate) struct Queue {
     /// The organiser's message to everyone in the queue.
     message: Option<String>,
     availability: Vec<Availability>,
+    /// `null` for a room.
+    supply: Option<Supply>,
+    /// Set while a queue that sells seats is open or paused.
+    chances: Option<Chances>,
     /// How long to wait before polling again.
     refresh_interval_seconds: i32,
     /// Set for the rounds and dates of a tour.
     tour: Option<Tour>,
+}
+
+/// What a queue has left to sell. No place counts twice.
+#[derive(SimpleObject, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Supply {
+    /// The places that any buyer of this queue may take now.
+    open: Long,
+    /// The places that would be open if all baskets and unpaid orders were released.
+    held: Long,
+    /// The places that are kept for the winners of a ballot.
+    promised: Long,
+    /// The free wheelchair spaces and companion seats that are not on general sale yet.
+    reserved: Long,
+    /// `null` if some places are open.
+    shortage: Option<Shortage>,
+}
+
+/// Why a queue has no open places.
+#[derive(Enum, Deserialize, Clone, Copy, PartialEq, Eq)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Shortage {
+    /// The tour has no date on sale.
+    NoDates,
+    /// The free places are kept for the winners of a ballot.
+    Promised,
+    /// The remaining places are held, and may come back.
+    InBaskets,
+    /// The round has sold as many places as its cap allows.
+    CapReached,
+    /// Only reserved wheelchair spaces and companion seats are left.
+    OnlyAccessible,
+    SoldOut,
+}
+
+/// Two queue positions that say who is likely to find tickets. Those between them are uncertain.
+#[derive(SimpleObject, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Chances {
+    /// The last position that is likely to find tickets, or 0 if there is none.
+    likely_until: Long,
+    /// The first position that is very unlikely to find tickets. `null` while it is too early to say.
+    unlikely_from: Option<Long>,
+}
+
+/// Whether tickets will be left at a waiting buyer's turn.
+#[derive(Enum, Deserialize, Clone, Copy, PartialEq, Eq)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Chance {
+    Likely,
+    Uncertain,
+    /// Too few people have bought for an estimate.
+    TooEarly,
+    VeryUnlikely,
 }
 
 /// Dates that share their queues and a limit. An admission is valid for all of them.
@@ -161,6 +219,8 @@ pub(crate) struct TourDate {
     available: i32,
     /// Held places may become available again.
     held: i32,
+    /// `null` if the round has available places on this date.
+    shortage: Option<Shortage>,
     min_price: Option<Money>,
     max_price: Option<Money>,
     waitlist: bool,
@@ -172,6 +232,8 @@ pub(crate) struct TourDate {
 pub(crate) struct Availability {
     category: String,
     available: i32,
+    /// How many of those are wheelchair spaces and companion seats that are not on general sale yet.
+    reserved: i32,
     price: Money,
 }
 
@@ -205,6 +267,10 @@ pub(crate) struct QueueTicket {
     ahead: Option<Long>,
     /// The estimated time until the buyer is called.
     eta_seconds: Option<Long>,
+    /// Set while the buyer waits in a queue that sells seats.
+    chance: Option<Chance>,
+    /// Set with `chance`.
+    supply: Option<Supply>,
     /// The deadline for `claimAdmission`, once the buyer is called.
     claim_by: Option<DateTime>,
     /// How long to wait before polling again.

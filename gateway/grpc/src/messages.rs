@@ -84,7 +84,39 @@ pub(crate) fn queue(body: &Value) -> Option<proto::Queue> {
         message: text(&body["message"]),
         availability: list(&body["availability"], availability)?,
         refresh_interval_seconds: body["refreshIntervalSeconds"].as_u64()?,
+        supply: supply(&body["supply"]),
+        chances: chances(&body["chances"]),
     })
+}
+
+fn supply(body: &Value) -> Option<proto::Supply> {
+    Some(proto::Supply {
+        open: body["open"].as_u64()?,
+        held: body["held"].as_u64()?,
+        promised: body["promised"].as_u64()?,
+        reserved: body["reserved"].as_u64()?,
+        shortage: shortage(&body["shortage"])?.into(),
+    })
+}
+
+fn shortage(word: &Value) -> Option<proto::Shortage> {
+    if word.is_null() {
+        Some(proto::Shortage::Unspecified)
+    } else {
+        proto::Shortage::from_str_name(&variant("SHORTAGE", word)?)
+    }
+}
+
+fn chances(body: &Value) -> Option<proto::Chances> {
+    Some(proto::Chances { likely_until: body["likelyUntil"].as_u64()?, unlikely_from: body["unlikelyFrom"].as_u64() })
+}
+
+fn chance(word: &Value) -> Option<proto::Chance> {
+    if word.is_null() {
+        Some(proto::Chance::Unspecified)
+    } else {
+        proto::Chance::from_str_name(&variant("CHANCE", word)?)
+    }
 }
 
 pub(crate) fn tour_of_queue(body: &Value) -> Option<proto::GetTourResponse> {
@@ -124,6 +156,7 @@ fn tour_date(body: &Value) -> Option<proto::TourDate> {
         min_price: money(&body["minPrice"]),
         max_price: money(&body["maxPrice"]),
         waitlist: body["waitlist"].as_bool()?,
+        shortage: shortage(&body["shortage"])?.into(),
     })
 }
 
@@ -131,6 +164,7 @@ fn availability(body: &Value) -> Option<proto::Availability> {
     Some(proto::Availability {
         category: text(&body["category"])?,
         available: count(&body["available"])?,
+        reserved: count(&body["reserved"])?,
         price: Some(money(&body["price"])?),
     })
 }
@@ -146,6 +180,8 @@ pub(crate) fn queue_ticket(body: &Value) -> Option<proto::QueueTicket> {
         claim_by: time(&body["claimBy"]),
         poll_after_seconds: body["pollAfterSeconds"].as_u64()?,
         ticket_token: text(&body["ticketToken"]),
+        chance: chance(&body["chance"])?.into(),
+        supply: supply(&body["supply"]),
     })
 }
 

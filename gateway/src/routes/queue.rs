@@ -16,7 +16,7 @@ use vestibule_api::bodies::queue::{AdmissionGrant, LinkBody, TicketBody};
 use vestibule_api::bodies::queue_status::QueueStatusBody;
 use vestibule_api::media::Media;
 use vestibule_api::time::Time;
-use vestibule_engine::{ShowtimeId, TicketId, Timestamp};
+use vestibule_engine::{ShowtimeId, TicketId, TicketView, Timestamp};
 
 const CACHE_ONE_SECOND: &str = "public, max-age=1";
 
@@ -51,8 +51,7 @@ pub(super) async fn join(
     let id = ticket.id();
     let starts_at = app.queue.queue_end(id.queue).await;
     let token = app.ctx.tokens.issue_ticket(caller, id, written.index, starts_at).await?;
-    let opens_in = app.queue.time_until_opening(&ticket).await;
-    let body = TicketBody::new(&ticket, opens_in, Some(token));
+    let body = ticket_body(&app, &ticket, Some(token)).await;
     let status = if joined { StatusCode::CREATED } else { StatusCode::OK };
     Ok(replayed(json(status, &body)?, written.replayed))
 }
@@ -64,7 +63,15 @@ pub(super) async fn show(
     caller: Caller,
 ) -> ApiResult<TicketBody> {
     let ticket = app.queue.get_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
-    json(StatusCode::OK, &TicketBody::new(&ticket, app.queue.time_until_opening(&ticket).await, None))
+    json(StatusCode::OK, &ticket_body(&app, &ticket, None).await)
+}
+
+async fn ticket_body(app: &AppState, ticket: &TicketView, token: Option<String>) -> TicketBody {
+    let mut body = TicketBody::new(ticket, app.queue.time_until_opening(ticket).await, token);
+    if let Some(sale) = app.queue.sale_while_waiting(ticket).await {
+        body.add_chance(&sale);
+    }
+    body
 }
 
 pub(super) async fn claim(

@@ -148,6 +148,10 @@ impl QueueData {
         let tour = sale.tour.as_deref().zip(listing.as_deref()).map(|(tour, listing)| TourBody::new(tour, listing));
         let mut body = QueueStatusBody::new(&view, &sale, history, draw_seed, details_version, terms_version);
         body.tour = tour;
+        let is_room = showtime.is_none() && !view.showtime.is_round();
+        if is_room {
+            body.supply = None;
+        }
         let body = SharedBody::new(serde_json::to_vec(&body).map_err(ServiceError::internal)?);
         let status = Status {
             view: Arc::new(view),

@@ -7,8 +7,9 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Grant, PlaceGrant};
 use futures::FutureExt;
+use std::sync::Arc;
 use vestibule_engine::{
-    ClaimAdmission, ExtendSession, GetTicket, JoinQueue, KeepsPlace, LeaveQueue, Millis, Outcome, QueueId,
+    ClaimAdmission, ExtendSession, GetTicket, JoinQueue, KeepsPlace, LeaveQueue, Millis, Outcome, QueueId, SaleStatus,
     ShardCommand, ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
 };
 
@@ -205,5 +206,14 @@ impl QueueService {
             None => queue.status().await.ok()?.view.sale.opens_at?,
         };
         Some(opens_at - self.ctx.clock.now())
+    }
+
+    /// The cached status of the sale in which a ticket waits. `None` in any other state, or if the status is unavailable.
+    pub(crate) async fn sale_while_waiting(&self, ticket: &TicketView) -> Option<Arc<SaleStatus>> {
+        if ticket.state != TicketState::Waiting {
+            return None;
+        }
+        let queue = self.ctx.cache.queue(ticket.queue).await.ok()?;
+        Some(queue.status().await.ok()?.sale)
     }
 }

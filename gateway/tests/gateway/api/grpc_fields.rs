@@ -58,6 +58,8 @@ fn enums_have_every_value_of_the_json_api() {
     for (name, schema) in [
         ("QueueState", "QueueState"),
         ("TicketState", "TicketState"),
+        ("Shortage", "Shortage"),
+        ("Chance", "Chance"),
         ("OrderState", "OrderState"),
         ("PaymentStatus", "PaymentStatus"),
         ("PaymentStatus", "PaymentProgress"),
