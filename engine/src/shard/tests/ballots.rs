@@ -14,6 +14,7 @@ fn check(expect: Expect) {
          0s org tour join on=date1; 1s repeat 5 u{} people qualify mail=u{}@example.org on=round1",
     );
     let round = parse_showtime("round1");
+    world.seen = world.shard.last_sequence();
     crate::testing::transcript::check(expect, |line| match line.split_once(' ').unwrap_or((line, "")) {
         ("entries", _) => {
             let entry = |place| match world.shard.query(&ShardQuery::TicketAt { showtime: round, place }) {

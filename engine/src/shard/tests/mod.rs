@@ -9,6 +9,7 @@ mod accounting;
 mod admission;
 mod amend;
 mod audits;
+mod ballot_entrants;
 mod ballots;
 mod best;
 mod best_oracle;

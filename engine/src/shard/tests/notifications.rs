@@ -22,6 +22,11 @@ impl World {
                         Some(format!("o{} transfer {transfer} released", order.counter()))
                     }
                     Event::BallotEnded { from, to } => Some(format!("ballot over for {from} to {to}")),
+                    Event::EntrantsInformed { from, to, news } => Some(match news {
+                        BallotNews::DrawMoved(at) => format!("draw at {} for {from} to {to}", list(at.map(time), "")),
+                        BallotNews::DateCancelled(_) => format!("date cancelled for {from} to {to}"),
+                        BallotNews::Entered | BallotNews::Message(..) => format!("{news:?} for {from} to {to}"),
+                    }),
                     Event::TicketsRequested { order } => Some(format!("o{} again", order.counter())),
                     _ => None,
                 });

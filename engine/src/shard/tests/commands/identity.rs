@@ -70,6 +70,7 @@ fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> 
             };
             IdentityCommand::Qualify { showtime, user, credentials, joins: !words.contains(&"only") }
         }
+        ["closed"] => IdentityCommand::WithdrawEntries(user),
         ["adopt", former] => IdentityCommand::Adopt { former: user_id(former), heir: user, showtimes: vec![showtime] },
         ["erase", email, ..] => {
             let organisation = OrganisationId(value_of(words, "org").map_or(1, |it| it.parse().unwrap()));

@@ -83,6 +83,10 @@ pub(in crate::shard::tests) fn random_pass_terms(dice: &mut SeededRng) -> PassTe
     PassTerms { transfers, code_hours: dice.pick(&[None, Some(1), Some(1), Some(1), Some(24), Some(0)]), checks_names }
 }
 
+fn write_to_entrants(round: ShowtimeId, group: EntrantGroup, subject: String) -> TourChange {
+    TourChange::WriteToEntrants(round.own_queue(), EntrantMessage { group, subject, text: text() })
+}
+
 fn random_ballot_change(dice: &mut SeededRng, model: &Model, round: ShowtimeId) -> TourChange {
     let number = TicketNumber(1 + dice.below(model.shows[&round].tickets.len() as u64 + 1));
     let unsent = Vec::from_iter(model.reachable(round, 0, u64::MAX).into_iter().chain([number]));
@@ -90,6 +94,10 @@ fn random_ballot_change(dice: &mut SeededRng, model: &Model, round: ShowtimeId) 
     match dice.below(12) {
         0 => TourChange::StopWaiting(round),
         1 => TourChange::SetBallotTurn(round, Millis(dice.pick(&[0, 2_000, 20_000]))),
+        2 => {
+            let group = dice.pick(&[EntrantGroup::Everybody, EntrantGroup::Waiting, EntrantGroup::Invited]);
+            write_to_entrants(round, group, dice.pick(&["", "News", "News"]).into())
+        }
         _ => TourChange::NoteInvitation(TicketId { queue: round.own_queue(), number: dice.pick(&unsent) }, result),
     }
 }
@@ -107,6 +115,7 @@ pub(super) fn entries() -> Vec<Entry> {
             InvitationResult::Sent,
         ),
         TourChange::StopWaiting(TOUR.round(1)),
+        write_to_entrants(TOUR.round(1), EntrantGroup::Waiting, text()),
         TourChange::RemoveRound(TOUR.round(1).own_queue()),
     ];
     vec![Entry {
@@ -129,6 +138,7 @@ pub(super) fn entries() -> Vec<Entry> {
                         TourChange::NoteInvitation(ticket, result)
                     }
                     "remove" => TourChange::RemoveRound(showtime.own_queue()),
+                    "write" => write_to_entrants(showtime, EntrantGroup::Everybody, rest.join(" ")),
                     "stop" => TourChange::StopWaiting(showtime),
                     _ => return join_command(showtime),
                 },
@@ -164,6 +174,9 @@ pub(super) fn entries() -> Vec<Entry> {
             if let Some(&round) = model.ballots.keys().next()
                 && !dice.one_in(8)
             {
+                if dice.one_in(25) {
+                    return ShardCommand::Identity(Box::new(IdentityCommand::WithdrawEntries(of.user)));
+                }
                 return tour_command(tour, random_ballot_change(dice, model, round));
             }
             match dice.below(8) {

@@ -170,6 +170,27 @@ fn machine_and_model_agree_on_ballots() {
 }
 
 #[test]
+fn machine_and_model_agree_on_ballots_whose_dates_change() {
+    let more = [("ChangeTour", 6), ("SetStart", 2), ("CancelShowtime", 1), ("UpdateSale", 3), ("SetQueueMessage", 1)];
+    let tally = run_tours(&more, 10_000, |dice, dates| {
+        let starts_at = Timestamp(dice.pick(&[5_000, 40_000, 200_000]));
+        let start = ShardCommand::SetStart(SetStart { showtime: TOUR.date(0), starts_at, version: 1 });
+        // The last entrants use the addresses of the first, one of whom has closed their account.
+        let enter = |number: u128| {
+            let credentials = Credentials { address: Some(AddressKey(number % 6)), ..Credentials::default() };
+            IdentityCommand::Qualify { showtime: TOUR.first_round(), user: UserId(number), credentials, joins: true }
+        };
+        let closing = IdentityCommand::WithdrawEntries(UserId(1));
+        let entries = (1..=6).map(enter).chain([closing]).chain((7..=8).map(enter));
+        let entries = entries.map(|command| ShardCommand::Identity(Box::new(command))).collect();
+        [vec![random_ballot_creation(dice)], dates, vec![start], entries].concat()
+    });
+    for kind in [EventKind::EntrantsInformed, EventKind::BallotEnded, EventKind::StartChanged, EventKind::QueueLeft] {
+        assert!(tally.events.contains_key(&kind), "no {kind:?}");
+    }
+}
+
+#[test]
 fn machine_and_model_agree_on_pass_terms() {
     let more = [("PlaceNamedOrder", 4), ("TransferPass", 6), ("AcceptPassTransfer", 4), ("ApplyChanges", 2)];
     let tally = run_tours(&more, 15_000, |dice, dates| {
