@@ -126,6 +126,7 @@ impl RoundSettings {
             changed(&self.name, &after.name).map(|name| TourChange::RenameRound(id, name.clone())),
             changed(self.ballot_turn, after.ballot_turn).flatten().map(|turn| TourChange::SetBallotTurn(id, turn)),
             changed(self.tour_limit(), after.tour_limit()).map(TourChange::SetLimit),
+            changed(self.cap, after.cap).map(|cap| TourChange::SetCap(id.own_queue(), cap)),
         ];
         Ok(changes.into_iter().flatten().collect())
     }

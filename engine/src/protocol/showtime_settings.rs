@@ -130,6 +130,8 @@ patchable! {
         tour_seats_max: Option<u32> => TourSeatsMax;
         /// Whether that limit also applies to each email address.
         tour_counts_addresses: bool => TourCountsAddresses;
+        /// The most that the round may sell.
+        cap: Option<crate::RoundCap> => Cap;
     }
 }
 

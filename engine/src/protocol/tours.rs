@@ -150,6 +150,51 @@ pub enum TourChange {
     /// Removes a round that nobody has joined, unless it is the only one. Otherwise it is refused with `InUse`.
     /// Its id is never used again, and its queue stays closed. Needs level 7.
     RemoveRound(crate::QueueId),
+    /// Like [`Self::Create`], for rounds with caps. Needs level 7.
+    CreateCapped(OrganisationId, TourLimit, Vec<CappedRound>),
+    /// Like [`Self::AddRound`], so that a round that opens at once is never without its cap. Needs level 7.
+    AddCappedRound(CappedRound),
+}
+
+impl TourChange {
+    pub(crate) const fn needs_level_7(&self) -> bool {
+        matches!(
+            self,
+            Self::SetCap(..)
+                | Self::WriteToEntrants(..)
+                | Self::RemoveRound(_)
+                | Self::CreateCapped(..)
+                | Self::AddCappedRound(_)
+        )
+    }
+
+    /// Creates a tour, with the older command if that can express it.
+    pub fn create(organisation: OrganisationId, limit: TourLimit, rounds: Vec<CappedRound>) -> Self {
+        if rounds.iter().any(|it| it.cap.is_some()) {
+            return Self::CreateCapped(organisation, limit, rounds);
+        }
+        Self::Create(organisation, limit, rounds.into_iter().map(|it| it.round).collect())
+    }
+
+    /// Adds a round, with the older command if that can express it.
+    pub fn add_round(new: CappedRound) -> Self {
+        if new.cap.is_some() { Self::AddCappedRound(new) } else { Self::AddRound(new.round) }
+    }
+}
+
+/// A new round and its cap.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CappedRound {
+    /// The round.
+    pub round: NewRound,
+    /// The most that it may sell. `None` if it may sell every seat.
+    pub cap: Option<crate::RoundCap>,
+}
+
+impl CappedRound {
+    pub(crate) fn check_cap(&self) -> Result<(), Refusal> {
+        self.cap.as_ref().map_or(Ok(()), crate::RoundCap::validate)
+    }
 }
 
 /// Assigns the id and the group of a tour without dates. Returns [`Outcome::TourCreated`](crate::Outcome::TourCreated).
@@ -254,6 +299,8 @@ pub struct DateStatus {
     pub supply: crate::Supply,
     /// See [`PriceList::range`](crate::PriceList::range).
     pub prices: Option<[Money; 2]>,
+    /// Its own limit per buyer.
+    pub seats_per_buyer_max: u32,
     /// Whether it has a waitlist.
     pub has_waitlist: bool,
     /// What buyers may do with its passes.

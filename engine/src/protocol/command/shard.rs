@@ -297,8 +297,16 @@ impl ShardCommand {
             Self::AmendSale(args) => args.without_phases(),
             Self::ChangeSettings(args) => Some(Self::ChangeSettings(Box::new(args.without_expectations()))),
             Self::ChangeTour(args) => {
-                let crate::TourChange::AddRound(round) = &args.change else { return None };
-                let change = crate::TourChange::AddRound(crate::NewRound { draw_secret: [0; 32], ..round.clone() });
+                let without_secret =
+                    |round: &crate::NewRound| crate::NewRound { draw_secret: [0; 32], ..round.clone() };
+                let change = match &args.change {
+                    crate::TourChange::AddRound(round) => crate::TourChange::AddRound(without_secret(round)),
+                    crate::TourChange::AddCappedRound(new) => crate::TourChange::AddCappedRound(crate::CappedRound {
+                        round: without_secret(&new.round),
+                        cap: new.cap,
+                    }),
+                    _ => return None,
+                };
                 Some(Self::ChangeTour(Box::new(crate::ChangeTour { tour: args.tour, change })))
             }
             _ => None,
@@ -433,16 +441,8 @@ impl ShardCommand {
             | Self::AmendOrder(_)
             | Self::BookStatementLine(_)
             | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
-            Self::ChangeTour(args) if matches!(args.change, crate::TourChange::SetCap(..)) => {
-                (Sender::Any, Needs::level(7))
-            }
-            Self::ChangeTour(args) if matches!(args.change, crate::TourChange::WriteToEntrants(..)) => {
-                (Sender::Any, Needs::level(7))
-            }
+            Self::ChangeTour(args) if args.change.needs_level_7() => (Sender::Any, Needs::level(7)),
             Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
-            Self::ChangeTour(args) if matches!(args.change, crate::TourChange::RemoveRound(_)) => {
-                (Sender::Any, Needs::level(7))
-            }
             Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
             Self::ChangeSettings(_) | Self::BookSeparateTransfer(_) | Self::RequestWheelchairSpace(_) => {
                 (Sender::Any, Needs::level(7))

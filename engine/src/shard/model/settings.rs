@@ -170,6 +170,7 @@ impl Model {
             ballot_turn: self.ballots.get(&id).map(|it| it.turn),
             tour_seats_max: stored.limit.seats_max,
             tour_counts_addresses: stored.limit.counts_addresses,
+            cap: self.cap_of(id),
         })
     }
 

@@ -65,6 +65,26 @@ impl Model {
                 let organisation = self.shows[&tour.first_round()].created.organisation;
                 return Ok(Some(self.add_round(tour, organisation, round)));
             }
+            TourChange::CreateCapped(organisation, limit, rounds) => {
+                rounds.iter().try_for_each(CappedRound::check_cap)?;
+                if tour.first_round().is_rehearsal() {
+                    return Err(bounds("cap", "a rehearsal has no cap"));
+                }
+                let change =
+                    TourChange::Create(*organisation, *limit, rounds.iter().map(|it| it.round.clone()).collect());
+                let outcome = self.execute_tours(&ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change })))?;
+                if known.is_err() {
+                    self.rounds(tour).into_iter().zip(rounds).for_each(|(id, new)| self.store_cap(id, new.cap));
+                }
+                return Ok(outcome);
+            }
+            TourChange::AddCappedRound(new) => {
+                new.check_cap()?;
+                let change = TourChange::AddRound(new.round.clone());
+                let outcome = self.execute_tours(&ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change })))?;
+                self.store_cap(*self.rounds(tour).last().unwrap(), new.cap);
+                return Ok(outcome);
+            }
             TourChange::SetLimit(limit) => {
                 limit.validate()?;
                 known?;

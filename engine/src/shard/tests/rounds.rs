@@ -57,6 +57,22 @@ fn new_tour_cannot_have_two_rounds_that_open_together() {
 }
 
 #[test]
+fn repeated_creation_keeps_a_changed_cap() {
+    let tour = commands::tours::TOUR;
+    let id = tour.first_round().own_queue();
+    let round =
+        NewRound::new(String::new(), Sale { method: Method::Fifo, ..Sale::default() }, Gate::default(), [1; 32]);
+    let rounds = vec![CappedRound { round, cap: Some(RoundCap::Percent(20)) }];
+    let create = TourChange::create(OrganisationId(1), TourLimit::default(), rounds);
+    let mut world = World::with_bounds(Bounds::PRODUCTION);
+    let caps = [create.clone(), TourChange::SetCap(id, None), create].map(|change| {
+        assert_eq!(world.apply(0, None, ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change }))), "done");
+        world.shard.cap_of(id)
+    });
+    assert_eq!(caps, [Some(RoundCap::Percent(20)), None, None]);
+}
+
+#[test]
 fn round_must_open_before_the_last_date() {
     check(expect![[r#"
         0s org tour create fifo opens=50s   => done
@@ -77,7 +93,7 @@ fn round_that_nobody_has_joined_can_be_removed() {
         0s org tour round draw opens=90s  => created
         0s org tour round fifo opens=99s  => created
         1s ann join on=round2             => #1 prequeue
-        1s org tour remove on=round2      => refused: it is still in use
+        1s org tour remove on=round2      => refused: the resource is still in use
         1s org tour remove on=round1      => done
         1s org tour remove on=round1      => refused: there is no such showtime
         2s org restart                    => restarted

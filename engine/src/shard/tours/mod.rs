@@ -26,8 +26,8 @@ use crate::protocol::validation::check_capacity;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    ChangeTour, CreateShowtime, Event, NewRound, OrganisationId, Outcome, QueueId, QueueState, REHEARSAL_LIFE_MAX,
-    Refusal, ShowtimeId, TOUR_ROUNDS_MAX, TourChange, TourId, TourLimit,
+    CappedRound, ChangeTour, CreateShowtime, Event, NewRound, OrganisationId, Outcome, QueueId, QueueState,
+    REHEARSAL_LIFE_MAX, Refusal, RoundCap, ShowtimeId, TOUR_ROUNDS_MAX, TourChange, TourId, TourLimit,
 };
 use serde::{Deserialize, Serialize};
 
@@ -99,17 +99,13 @@ impl Shard {
             &TourChange::Create(organisation, limit, ref rounds) => {
                 return self.create_tour(tour, organisation, limit, rounds, events);
             }
-            TourChange::AddRound(round) => {
-                round.validate()?;
-                let used_ids = self.tour(tour)?.round_names.len();
-                let organisation = self.permanent_showtime(tour.first_round())?.organisation();
-                if round.ballot_turn.is_some() {
-                    self.tour(tour)?.limit.require_for_ballot()?;
-                }
-                self.check_opening(tour, round.sale.opens_at)?;
-                check_capacity("rounds of the tour", used_ids, usize::from(u8::MAX))?;
-                self.check_room_for_rounds(self.listed_rounds(tour).count(), 1)?;
-                return Ok(self.add_round(tour, organisation, round, events));
+            &TourChange::CreateCapped(organisation, limit, ref rounds) => {
+                return self.create_capped_tour(tour, organisation, limit, rounds, events);
+            }
+            TourChange::AddRound(round) => return self.add_later_round(tour, round, None, events),
+            TourChange::AddCappedRound(new) => {
+                new.check_cap()?;
+                return self.add_later_round(tour, &new.round, new.cap, events);
             }
             &TourChange::SetLimit(limit) => {
                 self.check_new_limit(tour, limit)?;
@@ -118,7 +114,7 @@ impl Shard {
                 self.schedule_step(self.current_round(tour));
             }
             &TourChange::SetCap(round, cap) => {
-                cap.as_ref().map_or(Ok(()), crate::RoundCap::validate)?;
+                cap.as_ref().map_or(Ok(()), RoundCap::validate)?;
                 if self.tour_of_round(round.showtime()) != Some(tour) {
                     return Err(Refusal::NoSuchShowtime);
                 }
@@ -208,6 +204,53 @@ impl Shard {
             self.schedule_purge(first, None, Temporary { idle_timeout: Some(IDLE_TIMEOUT), purge_at });
         }
         Ok(Outcome::Done)
+    }
+
+    fn create_capped_tour(
+        &mut self,
+        tour: TourId,
+        organisation: OrganisationId,
+        limit: TourLimit,
+        rounds: &[CappedRound],
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        rounds.iter().try_for_each(CappedRound::check_cap)?;
+        if tour.first_round().is_rehearsal() {
+            return Err(Refusal::out_of_bounds("cap", "a rehearsal has no cap"));
+        }
+        let is_new = self.tour(tour).is_err();
+        let uncapped = Vec::from_iter(rounds.iter().map(|it| it.round.clone()));
+        let outcome = self.create_tour(tour, organisation, limit, &uncapped, events)?;
+
+        // A job that runs again must not undo a later change.
+        if is_new {
+            for (new, index) in rounds.iter().zip(0..) {
+                self.store_cap(tour.round(index).own_queue(), new.cap);
+            }
+        }
+        Ok(outcome)
+    }
+
+    fn add_later_round(
+        &mut self,
+        tour: TourId,
+        round: &NewRound,
+        cap: Option<RoundCap>,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        round.validate()?;
+        let used_ids = self.tour(tour)?.round_names.len();
+        let organisation = self.permanent_showtime(tour.first_round())?.organisation();
+        if round.ballot_turn.is_some() {
+            self.tour(tour)?.limit.require_for_ballot()?;
+        }
+        self.check_opening(tour, round.sale.opens_at)?;
+        check_capacity("rounds of the tour", used_ids, usize::from(u8::MAX))?;
+        self.check_room_for_rounds(self.listed_rounds(tour).count(), 1)?;
+
+        let outcome = self.add_round(tour, organisation, round, events);
+        self.store_cap(tour.round(used_ids as u8).own_queue(), cap);
+        Ok(outcome)
     }
 
     fn check_room_for_rounds(&self, count: usize, more: usize) -> Result<(), Refusal> {

@@ -4,7 +4,7 @@ use crate::group_state::Events;
 use crate::protocol::ballots::check_ballot_turn;
 use crate::protocol::tours::check_round_name;
 use crate::shard::Shard;
-use crate::{ChangeTour, Patch, Refusal, RoundSettings, RoundValue, ShowtimeId};
+use crate::{ChangeTour, Patch, Refusal, RoundCap, RoundSettings, RoundValue, ShowtimeId};
 
 impl Shard {
     pub(in crate::shard) fn round_settings(&self, id: ShowtimeId) -> Option<RoundSettings> {
@@ -16,6 +16,7 @@ impl Shard {
             ballot_turn: self.ballot(id).map(|it| it.turn),
             tour_seats_max: stored.limit.seats_max,
             tour_counts_addresses: stored.limit.counts_addresses,
+            cap: self.cap_of(id.own_queue()),
         })
     }
 
@@ -34,6 +35,10 @@ impl Shard {
         after.ballot_turn.map_or(Ok(()), check_ballot_turn)?;
         if after.tour_limit() != before.tour_limit() {
             self.check_new_limit(tour, after.tour_limit())?;
+        }
+        if after.cap != before.cap {
+            after.cap.as_ref().map_or(Ok(()), RoundCap::validate)?;
+            self.permanent_showtime(id)?;
         }
 
         for change in changes {

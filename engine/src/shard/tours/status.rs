@@ -104,6 +104,7 @@ impl Shard {
             showtime: date.id,
             supply,
             prices: PriceList::new(&counts, &types, &options, now).range(&counts),
+            seats_per_buyer_max: date.sale().seats_per_buyer_max,
             has_waitlist: date.sale().waitlist,
             pass_rules: self.pass_rules(date.id),
         }

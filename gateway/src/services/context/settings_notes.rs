@@ -8,8 +8,8 @@ use crate::common::audit_values::{AuditValues, Item, MASK, note_changes};
 use std::collections::BTreeMap;
 use vestibule_engine::{
     AreaId, BeaconPlan, CategoryId, EntryWindow, Gate, Money, PassTerms, Patchable, PromoEffect, PromoSettings,
-    PromoValue, RoundSettings, RoundValue, SaleAudience, SalePhase, SettingValue, ShowtimeSettings, TicketAudience,
-    TicketType, TicketTypeId, TransferPolicy, TypeLimits, TypeSettings,
+    PromoValue, RoundCap, RoundSettings, RoundValue, SaleAudience, SalePhase, SettingValue, ShowtimeSettings,
+    TicketAudience, TicketType, TicketTypeId, TransferPolicy, TypeLimits, TypeSettings,
 };
 
 /// Notes the old and the new value of every setting that differs.
@@ -220,6 +220,13 @@ pub(in crate::services) fn note_round(before: &RoundSettings, after: &RoundSetti
                 RoundValue::BallotTurn(it) => values.add("ballot-turn", it),
                 RoundValue::TourSeatsMax(it) => values.add("per-buyer", it),
                 RoundValue::TourCountsAddresses(it) => values.add("limit-by-address", it),
+                RoundValue::Cap(it) => values.add(
+                    "cap",
+                    it.map(|cap| match cap {
+                        RoundCap::Tickets(tickets) => tickets.to_string(),
+                        RoundCap::Percent(percent) => format!("{percent}%"),
+                    }),
+                ),
             }
         }
     });

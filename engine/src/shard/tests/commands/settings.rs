@@ -144,7 +144,8 @@ fn random_patch<R: Patchable>(
 }
 
 fn random_round_value(dice: &mut SeededRng) -> Vec<RoundValue> {
-    vec![match dice.below(4) {
+    vec![match dice.below(5) {
+        4 => RoundValue::Cap(dice.pick(&[None, Some(RoundCap::Percent(0)), Some(RoundCap::Tickets(9))])),
         0 => RoundValue::Name(any::name(dice)),
         1 => RoundValue::BallotTurn(dice.pick(&[None, Some(0), Some(2_000), Some(20_000)]).map(Millis)),
         2 => RoundValue::TourSeatsMax(dice.pick(&[None, Some(0), Some(2), Some(7)])),

@@ -54,14 +54,21 @@ fn random_round(dice: &mut SeededRng, opens_at: u64) -> NewRound {
     NewRound::new("Presale".into(), sale, Gate::default(), [opens_at as u8; 32])
 }
 
+/// Most have no cap.
+fn random_capped_round(dice: &mut SeededRng, opens_at: u64) -> CappedRound {
+    let round = random_round(dice, opens_at);
+    let cap = dice.one_in(6).then(|| dice.pick(&[RoundCap::Tickets(9), RoundCap::Percent(50)]));
+    CappedRound { round, cap }
+}
+
 fn random_limit(dice: &mut SeededRng) -> TourLimit {
     TourLimit { seats_max: dice.pick(&[None, Some(2), Some(4), Some(4), Some(7)]), counts_addresses: dice.one_in(2) }
 }
 
 pub(in crate::shard::tests) fn random_creation(dice: &mut SeededRng) -> ShardCommand {
     let openings = dice.pick(&[&[0][..], &[0, 15_000], &[300, 30_000], &[0, 10_000, 40_000]]);
-    let rounds = openings.iter().map(|&at| random_round(dice, at)).collect();
-    tour_command(TOUR, TourChange::Create(OrganisationId(1), random_limit(dice), rounds))
+    let rounds = openings.iter().map(|&at| random_capped_round(dice, at)).collect();
+    tour_command(TOUR, TourChange::create(OrganisationId(1), random_limit(dice), rounds))
 }
 
 /// A ballot, which a general sale follows in most runs.
@@ -117,6 +124,15 @@ pub(super) fn entries() -> Vec<Entry> {
         TourChange::StopWaiting(TOUR.round(1)),
         write_to_entrants(TOUR.round(1), EntrantGroup::Waiting, text()),
         TourChange::RemoveRound(TOUR.round(1).own_queue()),
+        TourChange::CreateCapped(
+            OrganisationId(1),
+            TourLimit { seats_max: Some(4), counts_addresses: true },
+            vec![CappedRound { round: parse_round(&["fifo", "invited"]), cap: Some(RoundCap::Percent(20)) }],
+        ),
+        TourChange::AddCappedRound(CappedRound {
+            round: parse_round(&["draw", "opens=9000s"]),
+            cap: Some(RoundCap::Tickets(9)),
+        }),
     ];
     vec![Entry {
         verb: "tour",
@@ -181,7 +197,7 @@ pub(super) fn entries() -> Vec<Entry> {
             }
             match dice.below(8) {
                 0 => random_creation(dice),
-                1 => tour_command(tour, TourChange::AddRound(random_round(dice, soon))),
+                1 => tour_command(tour, TourChange::add_round(random_capped_round(dice, soon))),
                 2 => tour_command(tour, TourChange::SetLimit(random_limit(dice))),
                 3 => tour_command(tour, TourChange::RenameRound(of.showtime, any::name(dice))),
                 4 => ShardCommand::CreateShowtime(CreateShowtime { showtime: tour.date(3), ..any::create(dice, 1) }),
