@@ -160,7 +160,7 @@ fn order_summary(booking: &BookingDetails) -> Vec<(String, String)> {
 }
 
 /// Splits text into paragraphs of lines.
-fn paragraphs(text: &str) -> Vec<Vec<String>> {
+pub(crate) fn paragraphs(text: &str) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().map(str::trim).collect();
     let paragraphs = lines.split(|line| line.is_empty()).filter(|lines| !lines.is_empty());
     paragraphs.map(|lines| lines.iter().map(|&line| line.to_owned()).collect()).collect()

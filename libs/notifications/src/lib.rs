@@ -55,6 +55,7 @@ mod webhook_endpoint;
 mod webhook_flow;
 
 pub use attachments::File;
+pub use ballots::ENTRANT_PLACEHOLDERS;
 pub use booking_details::BookingDetails;
 pub use composer::{Composer, TurnNotification, turn_time_left_min};
 pub use email::Email;

@@ -57,12 +57,13 @@ impl Composer {
         reason: &EmailReason,
         to: String,
     ) -> Result<Email, ComposeError> {
-        let mut url = None;
-        if is_optional(event) {
-            let token = self.reader().keys().await?.1.unsubscribe_token(booking.organisation.id, ExactAddress::of(&to));
-            url = Some(self.url(&format!("/unsubscribe/{token}?lang={}", booking.language.code())));
-        }
+        let url = if is_optional(event) { Some(self.unsubscribe_url(&booking, &to).await?) } else { None };
         Email::compose_with_link(booking, reason, None, canonical_email(&to), url)
+    }
+
+    pub(crate) async fn unsubscribe_url(&self, booking: &BookingDetails, to: &str) -> Result<String, ComposeError> {
+        let token = self.reader().keys().await?.1.unsubscribe_token(booking.organisation.id, ExactAddress::of(to));
+        Ok(self.url(&format!("/unsubscribe/{token}?lang={}", booking.language.code())))
     }
 
     /// Whether an email to this address has hard-bounced.

@@ -4,9 +4,11 @@ use crate::deliverer::Failure;
 use vestibule_engine::{Event, EventRecord, Lane, TicketId, TicketNumber};
 use vestibule_notifications::{Composer, Email};
 
-/// The lanes of the entrants to whom an event's bulk emails go.
+/// The lanes of the entrants to whom an event's emails go, unless they are invitations.
 pub(super) fn route(record: &EventRecord) -> Vec<(Lane, u64)> {
-    let Event::BallotEnded { from, to } = record.event else { return Vec::new() };
+    let (Event::BallotEnded { from, to } | Event::EntrantsInformed { from, to, .. }) = record.event else {
+        return Vec::new();
+    };
     (from.0..=to.0).map(|key| (Lane { receiver: 0, showtime: record.showtime, key }, key)).collect()
 }
 
@@ -16,6 +18,7 @@ pub(super) async fn compose(composer: &Composer, lane: Lane, record: &EventRecor
     let Some(entry) = composer.cluster().ballot_entry(ticket).await? else { return Ok(None) };
     Ok(match record.event {
         Event::BallotEnded { .. } => composer.ballot_end(&entry).await?,
+        Event::EntrantsInformed { news, .. } => composer.ballot_news(&entry, news).await?,
         _ => None,
     })
 }

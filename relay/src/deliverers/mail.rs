@@ -10,8 +10,8 @@ use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AccountNotice, BallotEntry, ERASED_ADDRESS, Event, EventRecord, GroupId, InvitationResult, Lane, NoteMailBounce,
-    OrderId, OrganisationId, OutboxMessage, RelayJob, ShardCommand, TicketId,
+    AccountNotice, BallotEntry, BallotNews, ERASED_ADDRESS, Event, EventRecord, GroupId, InvitationResult, Lane,
+    NoteMailBounce, OrderId, OrganisationId, OutboxMessage, RelayJob, ShardCommand, TicketId,
 };
 use vestibule_mail::{FailureScope, Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
 use vestibule_notifications::site_settings::{self, MAIL_PER_DAY, MAIL_PER_MINUTE};
@@ -92,7 +92,13 @@ impl MailDeliverer {
                 let email = self.composer.waitlist_news(record).await?.and_then(|it| it.letter);
                 email.filter(|email| self.quota.allows(&email.to, id))
             }
-            (Event::BallotEnded { .. }, _) => ballots::compose(&self.composer, lane, record).await?,
+            // An entrant can withdraw and enter again any number of times.
+            (Event::EntrantsInformed { news: BallotNews::Entered, .. }, _) => {
+                ballots::compose(&self.composer, lane, record).await?.filter(|email| self.quota.allows(&email.to, id))
+            }
+            (Event::BallotEnded { .. } | Event::EntrantsInformed { .. }, _) => {
+                ballots::compose(&self.composer, lane, record).await?
+            }
             (event, Stream::Turns) => {
                 match self.turns.compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
                     Some(email) if self.quota.allows(&email.to, id) => Some(email),

@@ -14,6 +14,7 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::QueueRecalled { .. }
         | Event::ClaimsExtended { .. }
         | Event::BallotEnded { .. }
+        | Event::EntrantsInformed { .. }
         | Event::WaitlistJoined { .. }
         | Event::WaitlistOffered { .. }
         | Event::WaitlistInformed { .. }
