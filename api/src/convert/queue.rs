@@ -60,10 +60,9 @@ impl From<Chances> for ChancesBody {
 }
 
 /// Whether the queue is stalled because no seats are available.
-fn waits_for_seats(view: &ShowtimeView) -> bool {
+fn waits_for_seats(view: &ShowtimeView, sale: &SaleStatus) -> bool {
     let has_queue = matches!(view.sale.method, Method::Draw | Method::Fifo);
-    let is_free = view.availability.iter().any(|counts| counts.available > 0);
-    has_queue && view.state == QueueState::Open && view.joined > view.cursor && !is_free
+    has_queue && view.state == QueueState::Open && view.joined > view.cursor && sale.supply.open == 0
 }
 
 impl QueueStatusBody {
@@ -93,7 +92,7 @@ impl QueueStatusBody {
             joined: view.joined,
             cursor: view.cursor,
             active: view.active,
-            waits_for_seats: waits_for_seats(view),
+            waits_for_seats: waits_for_seats(view, sale),
             rate_per_minute: view.sale.admission.rate_per_minute,
             rate_achieved: view.rate_achieved,
             message: view.message.clone(),
@@ -106,7 +105,7 @@ impl QueueStatusBody {
             last_updated: Time::from(view.updated_at),
             refresh_interval_seconds: refresh_after_secs(view),
             draw_seed: draw_seed.map(|seed| hex(&seed)),
-            pace: QueuePace::after_calls(view, sale.queue.called, sale.queue.claimed),
+            pace: QueuePace::after_calls(view, &sale.supply, sale.queue.called, sale.queue.claimed),
             details_version: details_version.to_string(),
             tour: None,
             waiting: sale.queue.waiting,

@@ -5,7 +5,7 @@
 //! therefore relies on a typical shopping time until as many buyers have left as the sale admits at once.
 
 use crate::bodies::queue_status::QueuePace;
-use vestibule_engine::{QueueState, ShowtimeView};
+use vestibule_engine::{QueueState, ShowtimeView, Supply};
 
 /// The minutes that a buyer usually takes to choose and pay.
 const TYPICAL_SHOPPING_MINUTES: f64 = 4.0;
@@ -18,14 +18,14 @@ const SLOW_PER_MINUTE: f64 = 10.0;
 
 impl QueuePace {
     /// The pace after `called` people have had their turn, of whom `served` used it. `None` unless the queue is open.
-    pub fn after_calls(status: &ShowtimeView, called: u64, served: u64) -> Option<Self> {
+    pub fn after_calls(status: &ShowtimeView, supply: &Supply, called: u64, served: u64) -> Option<Self> {
         if status.state != QueueState::Open {
             return None;
         }
         let admission = &status.sale.admission;
         let capacity = f64::from(admission.active_max.max(1));
         let rate = f64::from(admission.rate_per_minute.max(1));
-        let stalled = is_full(status) && status.rate_achieved == 0;
+        let stalled = is_full(status, supply) && status.rate_achieved == 0;
 
         // All rates are in people per minute.
         let usual = rate.min(capacity / TYPICAL_SHOPPING_MINUTES.min(admission.session_ttl.0 as f64 / 60_000.0));
@@ -59,7 +59,6 @@ impl QueuePace {
 
 /// Whether admission is stalled until a buyer leaves. Each admitted buyer counts against capacity and against one free
 /// seat.
-pub fn is_full(status: &ShowtimeView) -> bool {
-    let available: u64 = status.availability.iter().map(|counts| u64::from(counts.available)).sum();
-    status.active >= available.min(status.sale.admission.active_max.into())
+pub fn is_full(status: &ShowtimeView, supply: &Supply) -> bool {
+    status.active >= supply.callable().min(status.sale.admission.active_max.into())
 }

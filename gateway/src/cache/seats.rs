@@ -114,14 +114,6 @@ impl Seats {
         self.history
     }
 
-    /// Whether at least one of `seats` is available, and nothing else is.
-    pub(crate) fn has_only_available(&self, seats: &[SeatId]) -> bool {
-        let free = seats.iter().filter(|seat| self.states.get(seat.0 as usize) == Some(&AVAILABLE)).count();
-        free > 0
-            && free == self.counts[usize::from(AVAILABLE)] as usize
-            && self.areas.iter().all(|area| area.available() == 0)
-    }
-
     /// All seats and areas, as the group itself would report them.
     pub(crate) fn view(&self) -> SeatsView {
         SeatsView { sequence: self.sequence, states: self.states.clone(), areas: self.areas.clone() }

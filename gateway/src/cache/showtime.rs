@@ -250,11 +250,6 @@ impl Showtime {
         self.seats.lock().seats.as_ref().map(Seats::view)
     }
 
-    /// Whether only wheelchair spaces and companion seats are available. `false` if the seats are not loaded.
-    pub(crate) fn has_only_accessible(&self) -> bool {
-        self.seats.lock().seats.as_ref().is_some_and(|seats| seats.has_only_available(&self.layout.accessible))
-    }
-
     /// Marks the seats as followed. Returns `true` if they were not already.
     pub(super) fn start_following(&self) -> bool {
         !std::mem::replace(&mut self.seats.lock().followed, true)

@@ -178,6 +178,7 @@ pub(super) fn sale_stats(state: SaleState, sold: u64) -> SaleStatsView {
     let waiting = if state == SaleState::Selling { 19_610 } else { 0 };
     let line = QueueStatsView { waiting, left: 342, rate_max: 40, inside: 52, inside_max: 60 };
     SaleStatsView {
+        unsold: 0,
         state,
         opens_at: (state == SaleState::Soon).then(|| moment(OPENING)),
         sold,

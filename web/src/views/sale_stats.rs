@@ -17,6 +17,8 @@ pub struct SaleStatsView {
     pub blocked: u64,
     /// All seats and places.
     pub seats: u64,
+    /// The seats and places that the queue can still sell, including those that are held.
+    pub unsold: u64,
     /// Money that was paid, minus refunds.
     pub paid: Money,
     /// Disputes and refunds made at the provider, which `paid` does not deduct.

@@ -43,7 +43,7 @@ pub(crate) struct Status {
 impl Status {
     /// `None` unless the queue is open.
     pub(crate) fn pace(&self) -> Option<QueuePace> {
-        QueuePace::after_calls(&self.view, self.sale.queue.called, self.sale.queue.claimed)
+        QueuePace::after_calls(&self.view, &self.sale.supply, self.sale.queue.called, self.sale.queue.claimed)
     }
 
     /// The age of the status, if it is stale because the group is not responding. A status does not become stale while
@@ -142,7 +142,7 @@ impl QueueData {
             showtime.refresh_terms_if_changed(&view, position.index).await?;
         }
         let draw_seed = self.draw_seed(&view, history, position.index).await?;
-        let details_version = waiting::details_version(&view, history, showtime);
+        let details_version = waiting::details_version(&view, &sale, history, showtime);
         let terms_version = waiting::terms_version(&view, &sale);
         let listing = self.listing_for(&sale).await;
         let tour = sale.tour.as_deref().zip(listing.as_deref()).map(|(tour, listing)| TourBody::new(tour, listing));

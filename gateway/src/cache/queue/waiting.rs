@@ -3,7 +3,7 @@
 use super::QueueData;
 use crate::cache::showtime::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
-use vestibule_engine::{GetDraw, SaleStatus, ShowtimeView, codec, fingerprint};
+use vestibule_engine::{GetDraw, SaleStatus, Shortage, ShowtimeView, codec, fingerprint};
 
 impl QueueData {
     /// The seed of the draw, as of log index `index`. A draw always changes the state or the entrants, so only then is it read.
@@ -27,18 +27,20 @@ impl QueueData {
 }
 
 /// A hash of what the waiting page shows, but its script cannot update from the status.
-pub(super) fn details_version(view: &ShowtimeView, history: u64, showtime: Option<&Showtime>) -> u32 {
+pub(super) fn details_version(
+    view: &ShowtimeView,
+    status: &SaleStatus,
+    history: u64,
+    showtime: Option<&Showtime>,
+) -> u32 {
     let sale = &view.sale;
     let Some(showtime) = showtime else {
         // The script lists a tour's dates itself, so that neither a new date nor a sell-out reloads a page.
         return fingerprint(&[&codec::encode(&(history, sale.method, sale.admission.claim_ttl))]) as u32;
     };
-    let categories = &view.availability;
-    let left: usize = categories.iter().map(|counts| counts.available as usize).sum();
-    let is_sold_out = left == 0 && categories.iter().all(|counts| counts.held == 0);
-    let is_only_accessible = (1..=showtime.layout.accessible.len()).contains(&left) && showtime.has_only_accessible();
+    let is_sold_out = status.supply.shortage == Some(Shortage::SoldOut);
     let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, Some(showtime.starts_at()));
-    let stock = (is_sold_out, is_only_accessible, sale.waitlist.then_some(left == 0));
+    let stock = (is_sold_out, status.has_only_accessible, sale.waitlist.then_some(status.supply.open == 0));
     fingerprint(&[&codec::encode(&(history, terms, stock))]) as u32
 }
 

@@ -10,7 +10,7 @@ use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::about::{event_facts, venue_directions};
 use crate::pages::shared::pager::Pager;
 use crate::pages::shared::sale_schedule::sale_schedule;
-use crate::pages::shared::showtime_context::{available_count, is_sold_out, stale_notice};
+use crate::pages::shared::showtime_context::stale_notice;
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::AppState;
@@ -20,7 +20,7 @@ use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use vestibule_api::convert::time::{day_begins, day_ends};
-use vestibule_engine::{EventFilter, EventId, QueueState, SEARCH_LEN_MAX, ShowtimeRecord, Timestamp};
+use vestibule_engine::{EventFilter, EventId, QueueState, SEARCH_LEN_MAX, Shortage, ShowtimeRecord, Timestamp};
 use vestibule_web::views::{
     Card, EventPage, Filters, Home, KINDS, PriceRange, ShowtimeRow, ShowtimeState, VenueAccess,
 };
@@ -238,12 +238,8 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
         if showtimes.is_empty() {
             directions = venue_directions(&cached_event, &showtime);
         }
-        if let Some(status) = &status
-            && app.sales.is_only_accessible_left(&showtime, status).await
-        {
-            row.is_only_accessible_left = true;
-        }
-        if let Some(status) = status.as_ref().filter(|status| available_count(&status.view) == 0) {
+        row.is_only_accessible_left = status.as_ref().is_some_and(|status| status.sale.has_only_accessible);
+        if let Some(status) = status.as_ref().filter(|status| status.sale.supply.open == 0) {
             row.invites_to_waitlist = visit.invites_to_waitlist(record.showtime, &status.view, false).await;
         }
         if let Some(status) = &status
@@ -297,9 +293,11 @@ async fn row(
             QueueState::Scheduled | QueueState::Prequeue => ShowtimeState::Soon {
                 opens_at: status.view.sale.opens_at.map(|at| moment(at, cached_event.zone(record.venue))),
             },
-            _ if is_sold_out(&status.view) => ShowtimeState::SoldOut,
+            _ if status.sale.supply.is_sold_out() => ShowtimeState::SoldOut,
             // Held seats that are released go to the waitlist.
-            _ if status.view.sale.waitlist && available_count(&status.view) == 0 => ShowtimeState::SoldOut,
+            _ if status.view.sale.waitlist && status.sale.supply.shortage == Some(Shortage::InBaskets) => {
+                ShowtimeState::SoldOut
+            }
             QueueState::Paused => ShowtimeState::Paused,
             QueueState::Open => ShowtimeState::Open,
         },
@@ -311,7 +309,7 @@ async fn row(
             Some(status) => price_range(status.sale.prices.range(&status.view.availability).as_slice().as_flattened()),
             None => price_range(&showtime.terms().prices),
         },
-        left: status.as_ref().map(|status| available_count(&status.view)),
+        left: status.as_ref().map(|status| status.sale.supply.open),
         ..ShowtimeRow::default()
     };
     Some((row, status))

@@ -6,7 +6,7 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::position::{is_recently_closed, is_rough_count, people_ahead, queue_position};
 use crate::pages::shared::sale_terms::{current_prices, sale_terms};
-use crate::pages::shared::showtime_context::{QueueContext, available_count, path_of};
+use crate::pages::shared::showtime_context::{QueueContext, path_of};
 use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
@@ -73,7 +73,7 @@ pub(super) async fn view(
             let id = ticket.id();
             let waiting = context.status.sale.queue.waiting;
             let waiting = (!app.queue.keeps_queue_position(id).await?).then_some(waiting);
-            (QueueViewState::Missed { rejoin: true, waiting, left: Some(available_count(status)) }, None)
+            (QueueViewState::Missed { rejoin: true, waiting, left: Some(context.status.sale.supply.open) }, None)
         }
         _ => not_queued_state(context),
     };
@@ -104,7 +104,7 @@ pub(super) async fn view(
         kept: may_reopen(context) && any_ticket.is_some_and(has_place),
         new_sale: replacement_sale_path(context),
         has_beacon: status.sale.beacon.is_some(),
-        is_busy: status.state != QueueState::Open || is_full(status),
+        is_busy: status.state != QueueState::Open || is_full(status, &context.status.sale.supply),
         has_reached_limit: tour_allowance(&context.status, &context.standing).is_some_and(|it| it.left() == 0),
         delay: if place.is_some() { delay(&context.status) } else { None },
         hold_seconds: if status.showtime.is_round() { 0 } else { status.sale.hold_ttl.0 / 1_000 },
@@ -274,7 +274,7 @@ fn queued_state(context: &QueueContext, ticket: &TicketView) -> (QueueViewState,
                 late: is_drawn && are_entrants_fixed(status) && ticket.number.0 > status.entrants,
                 // The cached status may not count this visitor yet.
                 joined: Some(context.status.sale.queue.waiting.max(1)),
-                seats: Some(available_count(status)),
+                seats: Some(context.status.sale.supply.open),
                 claim_seconds: secs(sale.admission.claim_ttl),
                 session_seconds: secs(sale.admission.session_ttl),
                 max_seats: sale.seats_per_hold_max.min(sale.seats_per_buyer_max),
@@ -305,13 +305,9 @@ async fn alternative_showtimes(app: &AppState, context: &QueueContext) -> Vec<Ot
     for other in later.take(2 * OTHERS_MAX) {
         let Ok(showtime) = app.ctx.cache.showtime(other.showtime).await else { continue };
         let Ok(status) = showtime.status().await else { continue };
-        let left = available_count(&status.view);
+        let left = status.sale.supply.open;
         let sells = status.view.state != QueueState::Closed && status.stale_age().is_none();
-        if left > 0
-            && sells
-            && others.len() < OTHERS_MAX
-            && !app.sales.is_only_accessible_left(&showtime, &status).await
-        {
+        if left > 0 && sells && others.len() < OTHERS_MAX && !status.sale.has_only_accessible {
             let starts_at = moment(
                 other.starts_at,
                 context.cached_event.as_ref().and_then(|cached_event| cached_event.zone(other.venue)),

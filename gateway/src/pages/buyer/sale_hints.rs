@@ -33,17 +33,13 @@ impl SaleHints {
         }
         let has_hold = !id.is_round() && context.current_hold().is_some();
         let has_gate_to_pass = gate.is_some();
-        let is_only_accessible_left = match context.queue.showtime() {
-            Some(showtime) => visit.app.sales.is_only_accessible_left(showtime, status).await,
-            None => false,
-        };
         let view = SaleHintsView {
             pass_terms: terms_of_sale(status),
             schedule: load_schedule(visit, context, is_choosing).await,
             entry_requirements: gate
                 .filter(|gate| *gate != Gate::default())
                 .map(|gate| requirements_view(&visit.app, &gate)),
-            is_only_accessible_left,
+            is_only_accessible_left: status.sale.has_only_accessible,
             invites_to_waitlist: !has_hold && visit.invites_to_waitlist(id, &status.view, is_choosing).await,
             waitlist_position: context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1)),
         };

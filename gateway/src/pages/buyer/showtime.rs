@@ -16,9 +16,7 @@ use crate::pages::shared::entry_requirements::entry_path_of;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::queue_banner;
 use crate::pages::shared::retry::is_transient;
-use crate::pages::shared::showtime_context::{
-    QueueContext, available_count, load_queue_event, path_of, pay_path_of, stale_notice,
-};
+use crate::pages::shared::showtime_context::{QueueContext, load_queue_event, path_of, pay_path_of, stale_notice};
 use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{BuyerStage, is_unused};
@@ -132,7 +130,7 @@ fn render_page<'a>(
                 Some(channel) => app.inventory.list_channel_seats(id, channel).await?,
                 None => Vec::new(),
             };
-            let mut bypasses_queue = !opened.is_empty() && available_count(&status.view) == 0;
+            let mut bypasses_queue = !opened.is_empty() && status.sale.supply.open == 0;
             if bypasses_queue && let Some(showtime) = queue.showtime() {
                 showtime.read_terms(Consistency::AppliedMin(0)).await?;
                 bypasses_queue = showtime.terms().lets_codes_pass;

@@ -103,7 +103,7 @@ async fn sold_between(
 fn millis_until_sold_out(sold: &[u64], step: u32, figures: &SaleStatsView) -> Option<u64> {
     let last = *sold.last()?;
     let before = *sold.get(sold.len().checked_sub(RATE_WINDOW_POINTS + 1)?)?;
-    let left = figures.seats.saturating_sub(figures.sold + figures.blocked);
+    let left = figures.unsold;
     if figures.state != SaleState::Selling || left == 0 || last <= before {
         return None;
     }
@@ -131,6 +131,7 @@ mod tests {
             held: 0,
             blocked: 40,
             seats: 1_000,
+            unsold: 960 - sold,
             paid: Money { amount: 0, currency: "EUR".into() },
             chargebacks: Money { amount: 0, currency: "EUR".into() },
             orders: 0,
@@ -142,6 +143,10 @@ mod tests {
         assert_eq!(millis_until_sold_out(&sold, 60_000, &figures(SaleState::Paused, 480)), None);
         assert_eq!(millis_until_sold_out(&sold, 60_000, &figures(SaleState::Selling, 960)), None);
         assert_eq!(millis_until_sold_out(&[7; 49], 60_000, &figures(SaleState::Selling, 7)), None);
+
+        // A cap leaves the round only 120 of the free seats.
+        let capped = SaleStatsView { unsold: 120, ..figures(SaleState::Selling, 480) };
+        assert_eq!(millis_until_sold_out(&sold, 60_000, &capped), Some(12 * 60_000));
 
         // With two seats in an order, the remaining 480 need 240 buyers.
         let forecast = |waiting| {

@@ -2,7 +2,6 @@
 
 use crate::cache::{CachedEvent, Queue, Status};
 use crate::http::problem::Problem;
-use crate::pages::shared::showtime_context::is_sold_out;
 use crate::pages::shared::view_models::{moment, money, show_of_queue};
 use crate::services::{Amounts, AppState};
 use crate::tokens::Caller;
@@ -35,7 +34,7 @@ pub(super) async fn sale_stats(
     let state = match view.state {
         QueueState::Scheduled | QueueState::Prequeue => SaleState::Soon,
         QueueState::Closed => SaleState::Closed,
-        _ if is_sold_out(view) && available + held == 0 => SaleState::SoldOut,
+        _ if status.sale.supply.is_sold_out() => SaleState::SoldOut,
         QueueState::Paused => SaleState::Paused,
         QueueState::Open => SaleState::Selling,
     };
@@ -55,6 +54,7 @@ pub(super) async fn sale_stats(
         held,
         blocked,
         seats: available + held + sold + blocked,
+        unsold: status.sale.supply.open + status.sale.supply.held,
         paid: money(amounts.net),
         chargebacks: money(amounts.withdrawn),
         orders: report.orders.get(&OrderState::Completed).copied().unwrap_or_default(),

@@ -81,7 +81,7 @@ async fn load_queue_status(
         BuyerStage::Queued(ticket) => match queue_position(ticket, &status) {
             Some(place) if ticket.state == TicketState::Waiting => {
                 let paused = status.view.state == QueueState::Paused;
-                let full = showtime_context::available_count(&status.view) == 0;
+                let full = status.sale.supply.open == 0;
                 Some(Turn::Waiting { show, place, paused, full })
             }
             _ => Some(Turn::Before { show }),

@@ -5,7 +5,7 @@ use crate::cache::{CachedEvent, Queue, Showtime, Status};
 use crate::services::{AppState, BuyerState, Channel};
 use std::ops::Deref;
 use std::sync::Arc;
-use vestibule_engine::{HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, Timestamp, WaitlistEntry};
+use vestibule_engine::{HoldView, Method, QueueState, SeatId, Shortage, ShowtimeId, Timestamp, WaitlistEntry};
 use vestibule_web::views::{Moment, Notice, Show};
 
 /// The queue of a showtime, a round or a room's run, and the visitor's state in it, loaded for one request.
@@ -89,8 +89,10 @@ impl QueueContext {
         self.accepts_holds() && (is_admitted || self.bypasses_queue) && !self.is_sold_out()
     }
 
+    /// Whether nothing is left for anybody. With any other shortage, a ballot's winner or a wheelchair user may find a seat.
     pub(crate) fn is_sold_out(&self) -> bool {
-        self.channel_seats.is_empty() && is_sold_out(&self.status.view)
+        let shortage = self.status.sale.supply.shortage;
+        self.channel_seats.is_empty() && matches!(shortage, Some(Shortage::SoldOut | Shortage::NoDates))
     }
 }
 
@@ -118,14 +120,4 @@ pub(crate) async fn load_event(app: &AppState, showtime: &Showtime) -> Option<Ar
 /// Like [`load_event`], for any queue. `None` for a room's run.
 pub(crate) async fn load_queue_event(app: &AppState, queue: &Queue) -> Option<Arc<CachedEvent>> {
     app.ctx.cached_event(queue.event()?).await.ok()
-}
-
-/// The number of seats and places that are free.
-pub(crate) fn available_count(status: &ShowtimeView) -> u64 {
-    status.availability.iter().map(|counts| u64::from(counts.available)).sum()
-}
-
-/// Whether nothing is free, and nothing is held that could become free.
-pub(crate) fn is_sold_out(status: &ShowtimeView) -> bool {
-    available_count(status) == 0 && status.availability.iter().all(|counts| counts.held == 0)
 }

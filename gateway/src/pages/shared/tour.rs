@@ -31,14 +31,14 @@ fn build_tour_view(status: &Status) -> Option<Preserialised<TourView>> {
     let tour = status.tour()?;
     let are_waitlists_open = !tour.rounds.iter().any(is_ahead);
     let dates = status.tour_dates().map(|(date, left)| {
-        let is_sold_out = left.available == 0 && left.held == 0;
+        let is_sold_out = left.supply.is_sold_out();
         TourDate {
             showtime: date.showtime.to_string(),
             starts_at: moment(date.starts_at, date.venue.time_zone.as_deref()),
             venue: date.venue.name.clone(),
             city: date.venue.city.clone(),
             prices: left.prices.map(|range| range.map(money)),
-            available: left.available,
+            available: u32::try_from(left.supply.open).unwrap_or(u32::MAX),
             is_sold_out,
             offers_waitlist: is_sold_out && left.has_waitlist && are_waitlists_open,
         }

@@ -89,7 +89,7 @@ impl CheckoutService {
         if applied.result == Err(Refusal::NoSeatsFit)
             && !wants_accessible
             && let Ok(status) = showtime.status().await
-            && self.sales.is_only_accessible_left(&showtime, &status).await
+            && status.sale.has_only_accessible
         {
             return Err(ServiceError::OnlyAccessible { replayed: applied.replayed });
         }

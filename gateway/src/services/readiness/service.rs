@@ -225,11 +225,14 @@ impl ReadinessService {
         let is_undrawn = matches!(view.state, QueueState::Scheduled | QueueState::Prequeue);
         let occupancy = if is_undrawn { self.ctx.cluster.read(GetGroupOccupancy(id)).await? } else { None };
         let reserving = id.tour().map_or(id, TourId::first_round);
-        let in_tour = status.tour().map(|tour| tour.dates.iter().map(|it| u64::from(it.available)).sum());
+        let supply = match id.tour() {
+            Some(_) if !id.is_round() => self.ctx.cache.queue(status.queue()).await?.status().await?.sale.supply,
+            _ => status.sale.supply,
+        };
         Ok(QueueFacts {
             gate: settings.gate(),
             is_ballot: status.ballot().is_some(),
-            seats: in_tour.unwrap_or_else(|| view.availability.iter().map(|it| u64::from(it.available)).sum()),
+            seats: supply.open,
             waiting: status.sale.queue.waiting,
             lacks_codes: needs_codes && view.access_codes == 0 && settings.shared_code.is_none(),
             lacks_general_sale: lacks_general_sale(view, status),

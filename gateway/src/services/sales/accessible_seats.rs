@@ -4,7 +4,7 @@
 //! by accident.
 
 use super::service::SalesService;
-use crate::cache::{Layout, Showtime, Status};
+use crate::cache::{Layout, Showtime};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::tokens::Caller;
 use vestibule_engine::{GetAccessibleHours, SeatId};
@@ -46,13 +46,6 @@ impl SalesService {
         let hours = self.accessible_hours(showtime).await?;
         let opens_at = hours.map(|hours| showtime.starts_at().0.saturating_sub(u64::from(hours) * HOUR));
         Ok(opens_at.is_some_and(|opens_at| self.ctx.clock.now().0 < opens_at))
-    }
-
-    /// Whether only accessible seats remain, in which case most buyers would queue in vain.
-    pub(crate) async fn is_only_accessible_left(&self, showtime: &Showtime, status: &Status) -> bool {
-        let left: usize = status.view.availability.iter().map(|counts| counts.available as usize).sum();
-        let may_be = (1..=showtime.layout.accessible.len()).contains(&left) && status.stale_age().is_none();
-        may_be && self.ctx.cache.seats(showtime.id()).await.is_ok_and(|showtime| showtime.has_only_accessible())
     }
 
     /// Rejects accessible seats that are still reserved. The organisation's staff are exempt.

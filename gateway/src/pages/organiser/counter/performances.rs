@@ -4,7 +4,6 @@ use crate::common::time_zones;
 use crate::http::problem::Problem;
 use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::available_count;
 use crate::pages::shared::view_models::show_of_record;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, Performance, Period};
@@ -54,6 +53,8 @@ enum Availability {
 /// `None` if the showtime's group does not answer.
 async fn availability(app: &AppState, id: ShowtimeId) -> Option<Availability> {
     let showtime = app.ctx.cache.showtime(id).await.ok()?;
-    let left = available_count(&showtime.status().await.ok()?.view);
+    let status = showtime.status().await.ok()?;
+    // Neither caps nor promises bind the box office, so it sees every free place.
+    let left = status.view.availability.iter().map(|counts| u64::from(counts.available)).sum();
     Some(if showtime.terms().cancellation.is_some() { Availability::Cancelled } else { Availability::Left(left) })
 }
