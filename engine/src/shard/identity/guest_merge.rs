@@ -1,7 +1,7 @@
 //! `Adopt`: merges a guest into the account to which they sign in. The guest's tickets, holds and orders keep their
 //! ids. An account and its merged guests share one queue position and one seat limit per sale.
 //!
-//! They also share one waitlist entry, which ends at its turn if its offer would exceed the limit. Seats acquired
+//! They also share one waitlist entry, which gets no offer that would exceed the limit. Seats acquired
 //! before the merge are kept, even above the limit.
 
 use super::IdentityState;
@@ -32,7 +32,7 @@ impl IdentityState {
         std::iter::once(user).chain(self.merged_guests.get(&split_u128(user.0)).into_iter().flatten().copied())
     }
 
-    pub(super) fn linked_ids(&self, user: UserId) -> impl Iterator<Item = UserId> {
+    pub(in crate::shard) fn linked_ids(&self, user: UserId) -> impl Iterator<Item = UserId> {
         self.with_merged_guests(self.canonical_id(user))
     }
 }

@@ -51,8 +51,7 @@ impl Shard {
     }
 
     pub(super) fn ranking_of(&self, id: ShowtimeId) -> Option<WaitlistRanking> {
-        // A round that nobody joined may have been removed.
-        self.attributes.get(&id)?.waitlist_ranking.filter(|it| self.showtimes.contains_key(&it.round.showtime()))
+        self.attributes.get(&id)?.waitlist_ranking
     }
 
     /// The latest ticket of each of a buyer's ids.

@@ -249,7 +249,7 @@ fn request_wheelchair_space() -> Entry {
         },
         weight: 0,
         may_have_effect: |_, show| show.sale.waitlist,
-        generate: |dice, model, of| for_space(generate("EnterWaitlist", dice, model, of)),
+        generate: |dice, model, of| for_space((enter_waitlist().generate)(dice, model, of)),
     }
 }
 
