@@ -484,6 +484,17 @@ tests:
             exp_annotations: &DeliveriesFailing
               summary: Emails or events are delayed, or in the dead-letter queue.
               runbook_url: docs/operations/messages.md#emails-or-webhooks-do-not-arrive
+  - name: bulk email waits for more than a day
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_relay_delay_seconds{job="vestibule-relay",instance="r1",sink="mail:bulk"}', values: 80000x60}
+      - {series: 'vestibule_relay_delay_seconds{job="vestibule-relay",instance="r1",sink="mail:ballots"}', values: 100000x60}
+    alert_rule_test:
+      - alertname: VestibuleDeliveriesFailing
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, sink: "mail:ballots"}
+            exp_annotations: *DeliveriesFailing
   - name: emails are dead letters
     interval: 1m
     input_series:

@@ -236,10 +236,11 @@ groups:
         annotations:
           summary: A provider took money for an order that has no record of it.
           runbook_url: docs/operations/restore.md#reconcile-payments
-      # Organisers are responsible for their webhooks' dead letters.
+      # Organisers are responsible for their webhooks' dead letters. Bulk email may wait a day for the daily limit.
       - alert: VestibuleDeliveriesFailing
         expr: |-
-          max by (namespace, sink) (vestibule_relay_delay_seconds) > 120
+          max by (namespace, sink) (vestibule_relay_delay_seconds{sink!~"mail:(bulk|ballots)"}) > 120
+          or max by (namespace, sink) (vestibule_relay_delay_seconds) > 26 * 3600
           or max by (namespace, sink) (vestibule_relay_dead_letters{sink!="webhooks"}) > 0
         for: 10m
         labels: {severity: warning}

@@ -15,7 +15,10 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
     };
     let lanes = found.lanes.into_iter().map(|DeadLetterLane { sink, id, view }| {
         let LaneView { lane, len, kind, since, delivery_failure: failure, .. } = view;
-        let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
+        // The key of such a lane is a queue ticket or a waitlist entry.
+        let is_of_entry = kind.starts_with("queue.") || kind.starts_with("waitlist.");
+        let is_email = [sinks::MAIL, sinks::MAIL_NEWS, sinks::MAIL_BULK].contains(&sink.as_str());
+        let is_of_order = is_email && !is_of_entry && lane.showtime.is_some();
         LaneBody {
             lane_id: id.to_string().into(),
             showtime_id: lane.showtime.map(Into::into),

@@ -1,6 +1,6 @@
 //! Other nodes forward the requests of a client that cannot reach the leader.
 
-use crate::support::{TestCluster, create_organisation, eventually, metric_value};
+use crate::support::{TIMEOUT, TestCluster, create_organisation, eventually, metric_value};
 use std::io;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -24,20 +24,29 @@ impl Connector for PartitionedConnector {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
-    let world = TestCluster::with_nodes(3).await;
+    // The leader must stay, and the client's attempts get time in proportion to the election timeout.
+    let world = TestCluster::with_config(3, |config| {
+        config.timing.heartbeat *= 5;
+        config.timing.election_min *= 5;
+        config.timing.election_max *= 5;
+    })
+    .await;
     let leader = world.leader(GroupId::DIRECTORY).await;
     let connector = Arc::new(PartitionedConnector(Mutex::new(world.addresses[&leader].clone())));
     let client = GrpcCluster::new(world.addresses.values().cloned().collect(), connector.clone());
-    let begun = Instant::now();
+    let mut times = Vec::new();
     for request in 1..=20 {
+        let begun = Instant::now();
         assert!(create_organisation(&*client, request).await.result.is_ok());
         let query = DirectoryQuery::Organisations;
         let asked = Consistency::Linearizable;
-        let timeout = Duration::from_secs(5);
-        let answer = (&*client as &dyn Cluster).query(GroupId::DIRECTORY, &query, asked, timeout);
+        let answer = (&*client as &dyn Cluster).query(GroupId::DIRECTORY, &query, asked, TIMEOUT);
         answer.await.expect("the leader answers through another node");
+        times.push(begun.elapsed());
     }
-    assert!(begun.elapsed() < Duration::from_secs(10), "forwarding took {:?}", begun.elapsed());
+    // A busy machine stalls some requests. A client that waited for a timeout before forwarding would be slow in all.
+    times.sort();
+    assert!(times[times.len() / 2] < Duration::from_millis(500), "forwarding took {times:?}");
     assert_eq!(world.leader(GroupId::DIRECTORY).await, leader, "the leader did not change");
     let forwarded = |node: u64| metric_value(&world.nodes[&node].node, "vestibule_node_requests_forwarded_total");
     assert!((1..=3).map(forwarded).sum::<u64>() >= 40);

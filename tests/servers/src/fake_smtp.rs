@@ -21,6 +21,7 @@ pub struct FakeSmtp {
     port: u16,
     trouble: watch::Sender<Option<Trouble>>,
     mails: Arc<Mutex<Vec<FakeMail>>>,
+    refusal: watch::Sender<Option<&'static str>>,
     task: JoinHandle<()>,
 }
 
@@ -41,6 +42,7 @@ struct Connection {
     lines: Lines<BufReader<TcpStream>>,
     trouble: watch::Receiver<Option<Trouble>>,
     mails: Arc<Mutex<Vec<FakeMail>>>,
+    refusal: watch::Receiver<Option<&'static str>>,
 }
 
 impl FakeSmtp {
@@ -50,7 +52,9 @@ impl FakeSmtp {
         let port = listener.local_addr().expect("a listener has an address").port();
         let (trouble, watched) = watch::channel(None);
         let mails = Arc::default();
-        Self { port, trouble, mails: Arc::clone(&mails), task: tokio::spawn(accept(listener, watched, mails)) }
+        let refusal = watch::Sender::new(None);
+        let task = tokio::spawn(accept(listener, watched, Arc::clone(&mails), refusal.subscribe()));
+        Self { port, trouble, mails, refusal, task }
     }
 
     /// Its port on 127.0.0.1.
@@ -68,6 +72,11 @@ impl FakeSmtp {
         self.trouble.send_replace(trouble);
     }
 
+    /// Gives this reply to every message instead of recording it, or accepts messages again.
+    pub fn refuse_messages(&self, reply: Option<&'static str>) {
+        self.refusal.send_replace(reply);
+    }
+
     /// Whether any connection is open.
     pub fn is_connected(&self) -> bool {
         // Each connection subscribes to the fault channel, and so does the accept task.
@@ -81,12 +90,21 @@ impl Drop for FakeSmtp {
     }
 }
 
-async fn accept(listener: TcpListener, trouble: watch::Receiver<Option<Trouble>>, mails: Arc<Mutex<Vec<FakeMail>>>) {
+async fn accept(
+    listener: TcpListener,
+    trouble: watch::Receiver<Option<Trouble>>,
+    mails: Arc<Mutex<Vec<FakeMail>>>,
+    refusal: watch::Receiver<Option<&'static str>>,
+) {
     let mut connections = JoinSet::new();
     for wrong_greeting in ["<html>Hello</html>", "535 5.7.8 Who are you?", "554 5.7.1 No service"].into_iter().cycle() {
         let Ok((stream, _)) = listener.accept().await else { continue };
-        let connection =
-            Connection { lines: BufReader::new(stream).lines(), trouble: trouble.clone(), mails: mails.clone() };
+        let connection = Connection {
+            lines: BufReader::new(stream).lines(),
+            trouble: trouble.clone(),
+            mails: mails.clone(),
+            refusal: refusal.clone(),
+        };
         connections.spawn(connection.serve(wrong_greeting));
         while connections.try_join_next().is_some() {}
     }
@@ -143,6 +161,9 @@ impl Connection {
         }
         if self.has_fault(Trouble::Full) {
             return Ok("452 4.3.1 No room");
+        }
+        if let Some(reply) = *self.refusal.borrow() {
+            return Ok(reply);
         }
         let header = |start| head.lines().find_map(|line| line.strip_prefix(start)).unwrap_or_default();
         mail.message_id = header("Message-ID: ").trim_matches(['<', '>']).to_owned();

@@ -93,7 +93,7 @@ fn add_resale_settings(samples: &mut Vec<Sample>) {
     let wrong = [("transfers", "resale-stricter"), ("code-hours", "resale-hours"), ("names", "resale-names")];
     let values = [("transfers", "from"), ("transfer-hours", "72"), ("code-hours", "2")];
     for (name, wrong, done) in [("resale", &[][..], Some("resale")), ("resale-wrong", &wrong, None)] {
-        let late_mailing = Some(LateMailing { emails: 30_000, per_minute: 600, hours_min: 3 });
+        let late_mailing = Some(LateMailing { emails: 30_000, per_minute: 600, per_day: Some(25_000), hours_min: 26 });
         let view =
             ResalePage { show: show(), forms: form_state(&values, wrong, done), late_mailing, has_other_dates: true };
         let sample = copy_sample(samples, "organiser-terms", name);

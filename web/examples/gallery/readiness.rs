@@ -6,7 +6,7 @@ use vestibule_web::views::{
     Console, Readiness, RowReadiness, RowWarning, ShowtimeListPage, WarningDate, WarningMessage, WarningView,
 };
 
-const CODES: [&str; 11] = [
+const CODES: [&str; 12] = [
     "no_payment_method",
     "no_access_codes",
     "no_general_sale",
@@ -16,6 +16,7 @@ const CODES: [&str; 11] = [
     "shared_shard",
     "above_payment_limit",
     "above_email_limit",
+    "above_daily_email_limit",
     "timetable_conflict",
     "draw_overdue",
 ];
@@ -34,7 +35,7 @@ fn warning(code: &'static str) -> WarningView {
     WarningView {
         message: WarningMessage { code, advice: code, misfit: None, rate: 900, max: 675, hours: 3 },
         is_own: true,
-        path: (!["no_email", "draw_overdue"].contains(&code)).then(|| PATH.to_owned()),
+        path: (!["no_email", "above_daily_email_limit", "draw_overdue"].contains(&code)).then(|| PATH.to_owned()),
         ..WarningView::default()
     }
 }
@@ -47,7 +48,7 @@ fn all_warnings() -> Vec<WarningView> {
         view.message.misfit = misfit;
         view
     };
-    let mut all: Vec<_> = CODES[..9].iter().copied().map(warning).collect();
+    let mut all: Vec<_> = CODES[..10].iter().copied().map(warning).collect();
     all.push(with_advice("no_payment_method", "no_transfers", None));
     all.extend(TIMES.map(|(advice, misfit)| with_advice("timetable_conflict", advice, Some(misfit))));
     all
@@ -75,9 +76,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     });
 
     let list = copy_sample(samples, "organiser-evenings", "readiness-events").view::<ShowtimeListPage>();
-    for (row, codes) in list.rows.iter_mut().zip(CODES.chunks(3)) {
+    for (row, codes) in list.rows.iter_mut().zip(CODES.chunks(4)) {
         let warnings = codes.iter().map(|&code| RowWarning { code, date_count: 1, path: PATH.to_owned() });
-        row.readiness = Some(RowReadiness { warnings: warnings.collect(), unchecked_count: 3 - codes.len() });
+        row.readiness = Some(RowReadiness {
+            warnings: warnings.collect(),
+            unchecked_count: usize::from(codes.contains(&"draw_overdue")),
+        });
     }
 
     let overdue = WarningView {

@@ -67,6 +67,8 @@ pub struct Fixed {
 pub struct LateMailing {
     pub emails: u64,
     pub per_minute: u32,
+    /// How many of them a day are certain to be sent, if that is not all.
+    pub per_day: Option<u32>,
     pub hours_min: u64,
 }
 

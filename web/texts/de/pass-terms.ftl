@@ -45,4 +45,5 @@ form-error-resale-hours = Geben Sie 1 bis 8.760 Stunden ein.
 form-error-resale-names = Namen lassen sich nur prüfen, wenn die Weitergabe nie erlaubt ist.
 form-error-resale-stricter = Es gibt schon Bestellungen. Diese Bedingung lässt sich nur noch lockern.
 resale-late = Die E-Mails mit den Codes kommen möglicherweise erst nach Einlassbeginn an.
+resale-late-daily = Das Tageslimit des Mailservers reicht möglicherweise nur für { $max } dieser E-Mails pro Tag.
 resale-late-next = Ist dieser Termin ausverkauft, verschicken wir etwa { $emails } E-Mails, { $rate } pro Minute. Zeigen Sie die Codes mindestens { $hours } Stunden vor Beginn. Auf der Ticketseite erscheinen sie in jedem Fall pünktlich.

@@ -45,4 +45,5 @@ form-error-resale-hours = Enter 1 to 8,760 hours.
 form-error-resale-names = To check names, transfers must never be allowed.
 form-error-resale-stricter = There are already orders, so this term can only be relaxed.
 resale-late = The emails with the codes may arrive after the doors open.
+resale-late-daily = The mail server’s daily limit may leave room for only { $max } of these emails a day.
 resale-late-next = If this date sells out, we send about { $emails } emails, at { $rate } a minute. Show the codes at least { $hours } hours before the start. They appear on the ticket page on time either way.

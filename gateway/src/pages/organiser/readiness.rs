@@ -131,7 +131,9 @@ fn message_of(risk: &Risk) -> WarningMessage {
     match *risk {
         Risk::NoPaymentMethod { has_account: true, .. } => message.advice = "no_transfers",
         Risk::LateCodes { hours } => message.hours = hours,
-        Risk::AbovePaymentLimit { rate, max } | Risk::AboveEmailLimit { rate, max } => {
+        Risk::AbovePaymentLimit { rate, max }
+        | Risk::AboveEmailLimit { rate, max }
+        | Risk::AboveDailyEmailLimit { entries: rate, max } => {
             message.rate = rate;
             message.max = max;
         }

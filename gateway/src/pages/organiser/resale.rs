@@ -135,6 +135,7 @@ async fn render(
         late_mailing: late.map(|it| LateMailing {
             emails: it.emails,
             per_minute: it.per_minute,
+            per_day: it.per_day,
             hours_min: it.hours_min,
         }),
         has_other_dates: event.other_dates(id, app.ctx.clock.now()).next().is_some(),

@@ -2,6 +2,7 @@
 
 use super::warning::Risk;
 use vestibule_engine::{Gate, Method, Sale, SaleAudience, ShowtimeId};
+use vestibule_notifications::site_settings::bulk_emails_per_day;
 
 /// A queue with this many seats or people should have a shard of its own.
 const LARGE_SALE: u64 = 10_000;
@@ -16,6 +17,15 @@ pub(super) struct SiteFacts {
     pub(super) payments_per_minute: Option<u32>,
     pub(super) sends_email: bool,
     pub(super) emails_per_minute: Option<u32>,
+    pub(super) emails_per_day: Option<u32>,
+}
+
+impl SiteFacts {
+    /// How many bulk emails the mail server's limits allow in a day.
+    fn bulk_emails_max(&self) -> Option<u32> {
+        let at_full_rate = self.emails_per_minute.map(|rate| rate.saturating_mul(24 * 60));
+        [self.emails_per_day.map(bulk_emails_per_day), at_full_rate].into_iter().flatten().min()
+    }
 }
 
 /// A date's own settings.
@@ -40,6 +50,8 @@ pub(super) struct QueueFacts {
     pub(super) is_ballot: bool,
     pub(super) seats: u64,
     pub(super) waiting: u64,
+    /// The number of people who have entered, if it is a ballot.
+    pub(super) entries: u64,
     /// Whether a phase or the current gate asks for codes, and there are none.
     pub(super) lacks_codes: bool,
     /// Whether it is a presale, and no round or phase without codes follows.
@@ -87,6 +99,11 @@ pub(super) fn check_queue(queue: &QueueFacts, site: &SiteFacts) -> Vec<Risk> {
     if queue.shares_shard && (queue.wants_own_shard || is_large) {
         risks.push(Risk::SharedShard { date: queue.date });
     }
+    if queue.is_ballot {
+        let entries = u32::try_from(queue.entries).unwrap_or(u32::MAX);
+        let daily_limit = site.bulk_emails_max().filter(|max| entries > *max);
+        risks.extend(daily_limit.map(|max| Risk::AboveDailyEmailLimit { entries, max }));
+    }
     // The winners of a ballot buy over days, and it waits for their emails.
     if has_queue && !queue.is_ballot {
         let rate = queue.sale.admission.rate_per_minute;
@@ -102,6 +119,18 @@ pub(super) fn check_queue(queue: &QueueFacts, site: &SiteFacts) -> Vec<Risk> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn ballot_entries_are_compared_with_the_bulk_emails_of_a_day() {
+        let risks = |entries, emails_per_minute, emails_per_day| {
+            let site = SiteFacts { emails_per_minute, emails_per_day, ..SiteFacts::default() };
+            check_queue(&QueueFacts { is_ballot: true, entries, ..QueueFacts::default() }, &site)
+        };
+        assert_eq!(risks(1_000_000, None, None), []);
+        assert_eq!(risks(5_000, Some(30), Some(10_000)), []);
+        assert_eq!(risks(5_001, Some(30), Some(10_000)), [Risk::AboveDailyEmailLimit { entries: 5_001, max: 5_000 }]);
+        assert_eq!(risks(50_000, Some(30), None), [Risk::AboveDailyEmailLimit { entries: 50_000, max: 43_200 }]);
+    }
 
     #[test]
     fn email_rate_and_shard_matter_only_for_a_large_queue() {

@@ -28,7 +28,7 @@ use vestibule_engine::{
     GetGroupOccupancy, GetPromoCodes, GroupId, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus,
     Sale, SaleAudience, SettingsView, ShowtimeId, ShowtimeSettings, Timestamp, TourId,
 };
-use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
+use vestibule_notifications::site_settings::{self, MAIL_PER_DAY, MAIL_PER_MINUTE};
 
 /// How long the result of asking drand for a recent round stands.
 const PROBE_TTL: Duration = Duration::from_secs(60);
@@ -180,6 +180,7 @@ impl ReadinessService {
             payments_per_minute: provider.per_minute,
             sends_email: channels.mail && !channels.is_mail_stalled,
             emails_per_minute: site_settings::read(&self.ctx.cluster, MAIL_PER_MINUTE).await?,
+            emails_per_day: site_settings::read(&self.ctx.cluster, MAIL_PER_DAY).await?,
         })
     }
 
@@ -234,6 +235,7 @@ impl ReadinessService {
             is_ballot: status.ballot().is_some(),
             seats: supply.open,
             waiting: status.sale.queue.waiting,
+            entries: status.entries(),
             lacks_codes: needs_codes && view.access_codes == 0 && settings.shared_code.is_none(),
             lacks_general_sale: lacks_general_sale(view, status),
             phase_count: settings.phases.len(),

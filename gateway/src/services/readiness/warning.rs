@@ -45,6 +45,12 @@ pub(crate) enum Risk {
         rate: u32,
         max: u32,
     },
+    /// An email to all of a ballot's entrants takes more than a day.
+    AboveDailyEmailLimit {
+        entries: u32,
+        /// The number of bulk emails that a day allows.
+        max: u32,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -69,14 +75,17 @@ impl Risk {
             Self::SharedShard { .. } => "shared_shard",
             Self::AbovePaymentLimit { .. } => "above_payment_limit",
             Self::AboveEmailLimit { .. } => "above_email_limit",
+            Self::AboveDailyEmailLimit { .. } => "above_daily_email_limit",
         }
     }
 
     const fn actor(&self) -> &'static str {
         match self {
-            Self::NoPaymentMethod { .. } | Self::BeaconUnreachable | Self::NoEmail | Self::SharedShard { .. } => {
-                "operator"
-            }
+            Self::NoPaymentMethod { .. }
+            | Self::BeaconUnreachable
+            | Self::NoEmail
+            | Self::AboveDailyEmailLimit { .. }
+            | Self::SharedShard { .. } => "operator",
             _ => "organiser",
         }
     }
@@ -106,6 +115,9 @@ impl Risk {
             }
             Self::AbovePaymentLimit { rate, max } => {
                 format!("the queue admits {rate} people a minute, and the provider takes {max} payments: lower the admission rate")
+            }
+            Self::AboveDailyEmailLimit { entries, max } => {
+                format!("the ballot has {entries} entries, and the relay sends {max} bulk emails a day: raise the mail server's limits")
             }
             Self::AboveEmailLimit { rate, max } => {
                 format!("the queue admits {rate} people a minute, and the mail server takes {max} emails: lower the admission rate")
@@ -152,7 +164,7 @@ impl Warning {
                 _ => step("schedule#closes"),
             },
             Risk::TimetableConflict { conflict, .. } => page(&field_of(conflict.slot)),
-            Risk::NoEmail => return None,
+            Risk::NoEmail | Risk::AboveDailyEmailLimit { .. } => return None,
             Risk::LateCodes { .. } => page("/resale#code-hours"),
             Risk::SharedShard { .. } if self.is_draft => step("limits#rush"),
             Risk::SharedShard { date: Some(date) } => page_of(date, "/sale#rush"),

@@ -2,6 +2,7 @@
 
 mod emails;
 mod flow_control;
+mod mail_limits;
 mod payment_emails;
 mod suppression;
 mod unpaid_emails;

@@ -9,7 +9,7 @@ use crate::support::shop::{DAY, HOUR, ORGANISATION, SECOND, lines, text};
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_engine::RequestId;
-use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
+use vestibule_notifications::site_settings::{self, MAIL_PER_DAY, MAIL_PER_MINUTE};
 
 /// It is 20 November, 9:00. The show is on 24 December at 18:30.
 async fn shop_with(terms: Value) -> RelayFixture {
@@ -131,6 +131,11 @@ async fn page_warns_if_the_mailing_would_outlast_the_doors() {
     site_settings::store(&it.world.calls(), RequestId(1), MAIL_PER_MINUTE, Some(&1)).await.unwrap();
     it.world.advance(SECOND).await;
     assert_contains_all(&staff.open(&path).await.html, &["about 10 emails, at 1 a minute", "at least 2 hours"]);
+
+    // Bulk email may have used half of the day's limit.
+    site_settings::store(&it.world.calls(), RequestId(2), MAIL_PER_DAY, Some(&10)).await.unwrap();
+    it.world.advance(SECOND).await;
+    assert_contains_all(&staff.open(&path).await.html, &["only 5 of these emails a day", "at least 25 hours"]);
 }
 
 #[tokio::test(start_paused = true)]

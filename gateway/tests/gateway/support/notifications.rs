@@ -214,6 +214,10 @@ impl Deliverer for ClockBlockingDeliverer {
         self.0.publish_settings()
     }
 
+    fn run_background_work(&self) -> BoxFuture<'_, ()> {
+        self.0.run_background_work()
+    }
+
     fn skips_abandoned(&self) -> bool {
         self.0.skips_abandoned()
     }
