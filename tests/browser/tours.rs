@@ -41,7 +41,7 @@ fn waiting_page_follows_dates_chances_and_announcements() {
     join(&phone, &cluster, round);
     phone.wait_for("[data-stand=paused]");
     assert_eq!(phone.wait_for("[data-round] [data-cell=when]"), "Paused.");
-    assert!(phone.wait_for("[data-chance=too_early]:not([hidden])").contains("3 tickets are available"));
+    assert!(phone.wait_for("[data-chance=tooEarly]:not([hidden])").contains("3 tickets are available"));
     let venues_shown = || phone.run("return document.querySelectorAll('[data-cell=venue]:not([hidden])').length");
     assert_eq!(venues_shown(), 0);
 

@@ -63,8 +63,8 @@ function estimate(ahead, status) {
 function chanceOf(place, { chances }) {
   if (!chances) return undefined;
   if (place <= chances.likelyUntil) return "likely";
-  if (chances.unlikelyFrom === null) return "too_early";
-  return place < chances.unlikelyFrom ? "uncertain" : "very_unlikely";
+  if (chances.unlikelyFrom === null) return "tooEarly";
+  return place < chances.unlikelyFrom ? "uncertain" : "veryUnlikely";
 }
 
 /** @param {any} status */
@@ -90,7 +90,7 @@ export function showPosition({ phase, place, ahead }, status) {
   const chance = chanceOf(place, status);
   for (const notice of all("main [data-chance]")) notice.hidden = notice.dataset.chance !== chance;
   showTickets(status);
-  if (status.pace) fill("[data-slot=estimate]", chance === "very_unlikely" ? "" : estimate(ahead, status));
+  if (status.pace) fill("[data-slot=estimate]", chance === "veryUnlikely" ? "" : estimate(ahead, status));
   const title = phase === "waiting" ? find(`title-${formOf(ahead)}`) : one("main h1");
   document.title = `${title?.textContent?.replace("{count}", number(ahead))}${find("show")?.textContent}`;
 }

@@ -41,12 +41,12 @@ function saveTicks(tourId, dates) {
 
 /** As `Supply::is_sold_out` defines it. @param {{shortage?: string | null}} supply */
 function isSoldOut({ shortage }) {
-  return shortage === "sold_out" || shortage === "only_accessible";
+  return shortage === "soldOut" || shortage === "onlyAccessible";
 }
 
 /** Whether this round has nothing left, although a later one may have. @param {{shortage?: string | null}} supply */
 function isGone(supply) {
-  return isSoldOut(supply) || supply.shortage === "cap_reached";
+  return isSoldOut(supply) || supply.shortage === "capReached";
 }
 
 /** @param {Round} round */
@@ -90,7 +90,7 @@ function showWarnings(dates) {
   const hasChoice = !dates.every(isGone);
   one("[data-gone=ticked]")?.toggleAttribute("hidden", !(hasChoice && wanted.length > 0 && wanted.every(isGone)));
   one("[data-gone=ended]")?.toggleAttribute("hidden", !(hasChoice && wanted.length < (ticked?.size ?? 0)));
-  return Boolean(one("[data-gone]:not([hidden]), [data-shortage=sold_out]:not([hidden])"));
+  return Boolean(one("[data-gone]:not([hidden]), [data-shortage=soldOut]:not([hidden])"));
 }
 
 /** Moving a row would take the focus from it, so an unchanged list is left alone. @param {Element} list @param {HTMLElement[]} rows */

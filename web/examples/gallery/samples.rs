@@ -58,6 +58,8 @@ mod sample;
 mod seat_selection;
 #[path = "settings.rs"]
 mod settings;
+#[path = "supply.rs"]
+mod supply;
 #[path = "ticket_choices.rs"]
 mod ticket_choices;
 #[path = "tours.rs"]
@@ -74,7 +76,7 @@ use vestibule_web::views::{
     Hold, HoldItem, Home, LastPosition, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection, Order,
     OrderCard, OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, PriceRange,
     Problem, QueueCard, QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatMark, SeatName, SeatState,
-    Seats, SectionLink, Show, ShowtimeRow, ShowtimeState, TestCard,
+    Seats, SectionLink, Show, ShowtimeRow, ShowtimeState, SupplyView, TestCard,
 };
 use vestibule_web::{Frame, Language};
 
@@ -118,6 +120,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let full = |state| {
         let mut view = queue_page(state);
         view.prices.iter_mut().for_each(|group| group.left = Some(0));
+        view.supply = Some(SupplyView { shortage: Some("inBaskets"), ..SupplyView::default() });
         Box::new(view)
     };
     add("queue-outside-full", full(queue_states().remove(0).1), &still);
@@ -206,6 +209,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     runs::add_all(&mut samples);
     queue_banner::add_sale_terms(&mut samples);
     tours::add_all(&mut samples);
+    supply::add_all(&mut samples);
     ballots::add_all(&mut samples);
     readiness::add_all(&mut samples);
     samples
@@ -302,6 +306,7 @@ pub(crate) fn queue_page(state: QueueViewState) -> QueuePage {
         show: show(),
         status: state,
         prices: prices(),
+        supply: Some(SupplyView::default()),
         message: Some(Message {
             text: "All eight evenings are on sale here today. If this one fills up, the Tuesday has the most room."
                 .to_owned(),

@@ -4,16 +4,16 @@ use super::organiser::sale_stats;
 use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
-    Allowance, Bought, ChooseDate, Console, DateStats, EntryRequirements, Order, Planner, PlannerFieldError,
-    Preserialised, QueuePage, RemainingTurn, RoundLink, RoundRow, RoundsPage, SaleState, Seats, Show, TierStock,
-    TourDate, TourNav, TourRound, TourStats, TourView,
+    Allowance, Bought, ChooseDate, Console, DateStats, EntryRequirements, Order, OtherBasket, Planner,
+    PlannerFieldError, Preserialised, QueuePage, RemainingTurn, RoundLink, RoundRow, RoundsPage, SaleState, Seats,
+    Show, SupplyView, TierStock, TourDate, TourNav, TourRound, TourStats, TourView,
 };
 use vestibule_web::{Language, Words};
 
 const PRESALE: &str = "showtime_31";
 const GENERAL: &str = "showtime_32";
 
-fn date(number: i64, available: u32) -> TourDate {
+fn date(number: i64, available: u64) -> TourDate {
     TourDate {
         showtime: format!("showtime_4{number}"),
         starts_at: moment(OPENING + (60 + number) * DAY),
@@ -21,6 +21,7 @@ fn date(number: i64, available: u32) -> TourDate {
         city: "Cork".to_owned(),
         prices: Some([euros(45), euros(95)]),
         available,
+        shortage: (available == 0).then_some("soldOut"),
         is_sold_out: available == 0,
         offers_waitlist: available == 0,
     }
@@ -29,6 +30,10 @@ fn date(number: i64, available: u32) -> TourDate {
 fn tour(next_round: Option<&str>) -> Option<Preserialised<TourView>> {
     let words = Words::of(Language::English);
     let round = |round: &str, name, state| TourRound { round: round.to_owned(), name, state, ..TourRound::default() };
+    let general = TourRound {
+        opens_at: Some(moment(OPENING + 2 * DAY)),
+        ..round(GENERAL, words.word("round-general"), "prequeue")
+    };
     Some(Preserialised::new(TourView {
         tour: "tour_3".to_owned(),
         is_round: true,
@@ -37,12 +42,10 @@ fn tour(next_round: Option<&str>) -> Option<Preserialised<TourView>> {
         is_sold_out: false,
         rounds: vec![
             TourRound { needs_code: true, is_shown: true, ..round(PRESALE, words.word("round-presale"), "open") },
-            TourRound {
-                opens_at: Some(moment(OPENING + 2 * DAY)),
-                ..round(GENERAL, words.word("round-general"), "prequeue")
-            },
+            general.clone(),
             round("showtime_33", String::new(), "scheduled"),
         ],
+        later_round: Some(general),
         next_round: next_round.map(str::to_owned),
     }))
 }
@@ -76,6 +79,8 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
             until: None,
             allowance: allowance(taken),
             baskets: vec!["showtime_42".to_owned()],
+            supply: SupplyView::default(),
+            message: None,
             pass_terms: None,
         });
         sample.frame.tour = tour(None);
@@ -87,7 +92,11 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     at_limit.frame.tour = tour(None);
     at_limit.frame.bought = Some(Bought { quantity: 4, href: "/tickets".to_owned() });
     at_limit.view::<QueuePage>().has_reached_limit = true;
-    let turn = RemainingTurn { round: PRESALE.to_owned(), left: 420, until: None, allowance: allowance(2) };
+    let turn =
+        RemainingTurn { round: PRESALE.to_owned(), left: 420, until: None, allowance: allowance(2), basket: None };
+    let basket = Some(OtherBasket { showtime: "showtime_42".to_owned(), quantity: 2 });
+    let with_basket = RemainingTurn { allowance: allowance(4), basket, ..turn.clone() };
+    copy_sample(samples, "order-tickets", "tour-paid-basket").view::<Order>().remaining_turn = Some(with_basket);
     copy_sample(samples, "order-tickets", "tour-paid").view::<Order>().remaining_turn = Some(turn);
     copy_sample(samples, "called-off", "tour-canceled").frame.tour = tour(None);
 }

@@ -79,6 +79,7 @@ impl QueuePage {
             link.url = format!("link-{secret:x}");
             link.picture = link.picture.as_ref().map(|_| format!("picture-{secret:x}"));
         }
-        Some(variant + 4 * u8::from(self.is_rough_count))
+        let chance = self.chances.map_or(0, |it| 1 + it.chance as u8);
+        Some(variant + 4 * u8::from(self.is_rough_count) + 8 * chance)
     }
 }

@@ -137,8 +137,9 @@ pub struct ShowtimeRow {
     pub show: Show,
     pub state: ShowtimeState,
     pub prices: Option<PriceRange>,
-    /// Seats and places that are free.
+    /// The seats and places that anybody may take.
     pub left: Option<u64>,
+    pub supply: super::SupplyView,
     pub schedule: Option<SaleSchedule>,
     /// Whether only wheelchair spaces and companion seats are left.
     pub is_only_accessible_left: bool,

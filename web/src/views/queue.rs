@@ -1,6 +1,8 @@
 //! The queue page, from before the sale to its end.
 
-use super::{AutoRefresh, Frame, LiveTerms, Moment, PageView, Place, PriceGroup, SaleHintsView, Show};
+use super::{
+    AutoRefresh, ChancesView, Frame, LiveTerms, Moment, PageView, Place, PriceGroup, SaleHintsView, Show, SupplyView,
+};
 use serde::Serialize;
 
 /// The queue page.
@@ -11,6 +13,9 @@ pub struct QueuePage {
     pub status: QueueViewState,
     /// Price categories with their availability, in seat map order, which also determines their colours.
     pub prices: Vec<PriceGroup>,
+    /// A room has none.
+    pub supply: Option<SupplyView>,
+    pub chances: Option<ChancesView>,
     /// The organiser's message to everyone in the queue.
     pub message: Option<Message>,
     /// The link that opens this queue ticket on another device.

@@ -18,7 +18,7 @@ pub struct ChancesView {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
+#[serde(rename_all = "camelCase")]
 pub enum Chance {
     Likely,
     Uncertain,

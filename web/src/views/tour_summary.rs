@@ -13,6 +13,8 @@ pub struct TourView {
     /// Whether no date has a place that is free or could become free.
     pub is_sold_out: bool,
     pub rounds: Vec<TourRound>,
+    /// The round that opens after the one whose queue the page shows.
+    pub later_round: Option<TourRound>,
     /// For a closed round, the one in which the sale goes on.
     pub next_round: Option<String>,
 }
@@ -27,6 +29,8 @@ pub struct TourRound {
     pub is_ballot: bool,
     /// Whether the page shows this round's queue.
     pub is_shown: bool,
+    /// Whether it is calling buyers, but has sold all that it may.
+    pub is_gone: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -36,7 +40,10 @@ pub struct TourDate {
     pub venue: String,
     pub city: String,
     pub prices: Option<[Money; 2]>,
-    pub available: u32,
+    /// The places that any buyer of the page's round may take.
+    pub available: u64,
+    /// Why there are none, in the API's word.
+    pub shortage: Option<&'static str>,
     pub is_sold_out: bool,
     pub offers_waitlist: bool,
 }

@@ -39,6 +39,9 @@ pub struct ChooseDate {
     pub allowance: Option<Allowance>,
     /// The dates on which the buyer holds seats.
     pub baskets: Vec<String>,
+    pub supply: super::SupplyView,
+    /// The organiser's message to everyone in the queue.
+    pub message: Option<super::Message>,
     /// The terms that limit resale, unless they restrict nothing.
     pub pass_terms: Option<PassTermsView>,
 }
@@ -88,4 +91,12 @@ pub struct RemainingTurn {
     pub left: u64,
     pub until: Option<Moment>,
     pub allowance: Option<Allowance>,
+    pub basket: Option<OtherBasket>,
+}
+
+/// The unpaid tickets that a buyer still has on another date.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct OtherBasket {
+    pub showtime: String,
+    pub quantity: u32,
 }

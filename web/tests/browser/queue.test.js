@@ -6,7 +6,7 @@ const page = (state, ahead, message = "") => `<!doctype html><title>${state}</ti
   <main data-showtime="s" data-stand="${state}" data-place="100" data-renew="1">
   <h1 data-live="head">${state === "waiting" ? `<b data-ahead>${ahead}</b> ${ahead === 1 ? "person" : "people"}` : state}</h1>
   <p data-live="message">${message}</p><progress data-progress max="100"></progress><b data-available="Stalls">9</b>
-  <p data-free>Soon</p><p data-full hidden>Nothing is free</p><p data-shortage="in_baskets" hidden></p><p data-shortage="cap_reached" hidden></p><details><summary>More</summary></details></main>
+  <p data-free>Soon</p><p data-full hidden>Nothing is free</p><p data-shortage="inBaskets" hidden></p><p data-shortage="capReached" hidden></p><details><summary>More</summary></details></main>
   <template id="lost"><p>No connection: <b data-left></b> <button data-retry>Now</button></p></template></body>`;
 /** @param {number} cursor @param {object} [more] */
 const status = (cursor, more) => ({ state: "open", message: "", cursor, joined: 0, availability: [], refreshIntervalSeconds: 1, ...more });
@@ -39,8 +39,8 @@ await test("the no-availability notice follows the feed without a request", () =
 await test("reserved seats and seats beyond a cap are not shown as available", () => {
   const availability = [{ category: "Stalls", available: 9, reserved: 4 }];
   const reasons = () => [...document.querySelectorAll("[data-shortage]:not([hidden])")].map((notice) => notice.getAttribute("data-shortage"));
-  stream.emit(status(60, { availability, supply: { open: 0, shortage: "cap_reached" } }));
-  equal([text("[data-available=Stalls]"), reasons(), text("[data-full]:not([hidden])")], ["0", ["cap_reached"], "Nothing is free"]);
+  stream.emit(status(60, { availability, supply: { open: 0, shortage: "capReached" } }));
+  equal([text("[data-available=Stalls]"), reasons(), text("[data-full]:not([hidden])")], ["0", ["capReached"], "Nothing is free"]);
   stream.emit(status(60, { availability, supply: { open: 20, shortage: null } }));
   equal([text("[data-available=Stalls]"), reasons()], ["5", []]);
   equal(calls.length, 0);

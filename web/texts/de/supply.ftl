@@ -2,16 +2,16 @@
 
 ## Why no tickets are available, as a notice and beside a date
 
-shortage-in_baskets = Die restlichen Tickets liegen in den Warenkörben anderer.
-shortage-in_baskets-next = Unbezahlte Tickets gehen wieder in den Verkauf.
+shortage-inBaskets = Die restlichen Tickets liegen in den Warenkörben anderer.
+shortage-inBaskets-next = Unbezahlte Tickets gehen wieder in den Verkauf.
 shortage-promised = Die restlichen Tickets sind für die Gewinner der Verlosung reserviert.
 shortage-promised-next = Tickets, die sie nicht kaufen, gehen hier in den Verkauf.
-shortage-cap_reached = Die Presale-Tickets sind vergriffen.
-shortage-only_accessible-next = Wenn Sie einen benötigen, wenden Sie sich bitte an den Veranstalter.
-date-shortage-in_baskets = Alle in Warenkörben
+shortage-capReached = Die Presale-Tickets sind vergriffen.
+shortage-onlyAccessible-next = Wenn Sie einen benötigen, wenden Sie sich bitte an den Veranstalter.
+date-shortage-inBaskets = Alle in Warenkörben
 date-shortage-promised = Für Gewinner reserviert
-date-shortage-cap_reached = Presale ausverkauft
-date-shortage-only_accessible = Nur Rollstuhlplätze
+date-shortage-capReached = Presale ausverkauft
+date-shortage-onlyAccessible = Nur Rollstuhlplätze
 tour-ticked-ended = Einer Ihrer Wunschtermine wurde abgesagt oder ist nicht mehr im Verkauf.
 round-later = Nächste Runde:
 round-paused = Pausiert.
@@ -33,9 +33,9 @@ chance-likely = gut
 chance-likely-next = Voraussichtlich gibt es noch Tickets, wenn Sie an der Reihe sind. Garantieren können wir das nicht.
 chance-uncertain = ungewiss
 chance-uncertain-next = Es kommt darauf an, wie viele Tickets die Personen vor Ihnen kaufen.
-chance-too_early = noch nicht abzuschätzen
-chance-too_early-next = Wir wissen mehr, sobald mehr Personen gekauft haben.
-chance-very_unlikely = sehr gering
-chance-very_unlikely-next = Voraussichtlich sind die Tickets vergriffen, bevor Sie an der Reihe sind. Sie behalten Ihren Platz, falls weitere in den Verkauf kommen.
-chance-very_unlikely-ballot = Voraussichtlich sind die Tickets vergriffen, bevor Sie an der Reihe sind. Sie bleiben in der Verlosung, falls weitere in den Verkauf kommen.
+chance-tooEarly = noch nicht abzuschätzen
+chance-tooEarly-next = Wir wissen mehr, sobald mehr Personen gekauft haben.
+chance-veryUnlikely = sehr gering
+chance-veryUnlikely-next = Voraussichtlich sind die Tickets vergriffen, bevor Sie an der Reihe sind. Sie behalten Ihren Platz, falls weitere in den Verkauf kommen.
+chance-veryUnlikely-ballot = Voraussichtlich sind die Tickets vergriffen, bevor Sie an der Reihe sind. Sie bleiben in der Verlosung, falls weitere in den Verkauf kommen.
 chance-contact = Wir können Sie benachrichtigen, falls Sie an die Reihe kommen. Dann müssen Sie diese Seite nicht im Blick behalten.

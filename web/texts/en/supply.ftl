@@ -2,16 +2,16 @@
 
 ## Why no tickets are available, as a notice and beside a date
 
-shortage-in_baskets = The remaining tickets are in other people’s baskets.
-shortage-in_baskets-next = Any that aren’t paid for will go back on sale.
+shortage-inBaskets = The remaining tickets are in other people’s baskets.
+shortage-inBaskets-next = Any that aren’t paid for will go back on sale.
 shortage-promised = The remaining tickets are being kept for ballot winners.
 shortage-promised-next = Any that the winners don’t buy will go on sale here.
-shortage-cap_reached = The presale’s tickets are gone.
-shortage-only_accessible-next = If you need one, please contact the organiser.
-date-shortage-in_baskets = All in baskets
+shortage-capReached = The presale’s tickets are gone.
+shortage-onlyAccessible-next = If you need one, please contact the organiser.
+date-shortage-inBaskets = All in baskets
 date-shortage-promised = Kept for ballot winners
-date-shortage-cap_reached = Presale sold out
-date-shortage-only_accessible = Wheelchair spaces only
+date-shortage-capReached = Presale sold out
+date-shortage-onlyAccessible = Wheelchair spaces only
 tour-ticked-ended = A date you ticked has been cancelled, or is no longer on sale.
 round-later = Next round:
 round-paused = Paused.
@@ -33,9 +33,9 @@ chance-likely = likely
 chance-likely-next = We expect tickets to be left when it’s your turn, but can’t guarantee it.
 chance-uncertain = uncertain
 chance-uncertain-next = It depends on how many tickets the people ahead of you buy.
-chance-too_early = too early to say
-chance-too_early-next = We’ll know more once more people have bought.
-chance-very_unlikely = very unlikely
-chance-very_unlikely-next = We expect tickets to run out before your turn. You keep your place, in case more go on sale.
-chance-very_unlikely-ballot = We expect tickets to run out before we reach your entry. It stays in the ballot, in case more go on sale.
+chance-tooEarly = too early to say
+chance-tooEarly-next = We’ll know more once more people have bought.
+chance-veryUnlikely = very unlikely
+chance-veryUnlikely-next = We expect tickets to run out before your turn. You keep your place, in case more go on sale.
+chance-veryUnlikely-ballot = We expect tickets to run out before we reach your entry. It stays in the ballot, in case more go on sale.
 chance-contact = We can let you know if your turn comes, so you don’t have to watch this page.

@@ -4,6 +4,7 @@ use super::sale_hints::SaleHints;
 use crate::cache::{Queue, Status};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::pages::shared::chances::{chances_view, supply_view};
 use crate::pages::shared::position::{is_recently_closed, is_rough_count, people_ahead, queue_position};
 use crate::pages::shared::sale_terms::{current_prices, sale_terms};
 use crate::pages::shared::showtime_context::{QueueContext, path_of};
@@ -20,7 +21,7 @@ use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
 use vestibule_engine::{Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketState, TicketView, Timestamp};
 use vestibule_web::views::{
-    Delay, LastPosition, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueueViewState, Show,
+    Delay, LastPosition, LiveQueue, Lots, Message, OtherShowtime, Place, PriceGroup, QueuePage, QueueViewState, Show,
 };
 
 /// How often a page reloads while only the organiser can change something.
@@ -93,7 +94,9 @@ pub(super) async fn view(
     let view = QueuePage {
         show: context.show.clone(),
         status: state,
-        prices: current_prices(&context.status),
+        prices: open_prices(&context.status),
+        supply: (!is_room).then(|| supply_view(&context.status)),
+        chances: ticket.and_then(|ticket| chances_view(&context.status, ticket)),
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
         ticket: ticket.map(|ticket| ticket.id().to_string()),
@@ -117,6 +120,16 @@ pub(super) async fn view(
         hints: hints.view,
     };
     Ok((view, renew_after))
+}
+
+/// The prices, each with the places that any buyer of this queue may take. `queue.js` counts them in the same way.
+fn open_prices(status: &Status) -> Vec<PriceGroup> {
+    let mut groups = current_prices(status);
+    for (index, (group, counts)) in groups.iter_mut().zip(&status.view.availability).enumerate() {
+        let reserved = status.sale.reserved.get(index).copied().unwrap_or(0);
+        group.left = Some(u64::from(counts.available.saturating_sub(reserved)).min(status.sale.supply.open));
+    }
+    groups
 }
 
 fn delay(status: &Status) -> Option<Delay> {

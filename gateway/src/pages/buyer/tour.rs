@@ -2,17 +2,20 @@
 
 use crate::cache::{Showtime, Status};
 use crate::http::problem::Problem;
+use crate::pages::shared::chances::supply_view;
 use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::showtime_context::{QueueContext, path_of};
 use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::tour::tour_zone;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::quantity;
+use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_engine::{QueueState, ShowtimeId, ShowtimeState, TicketView, Timestamp};
-use vestibule_web::views::{ChooseDate, Moment, Notice, RemainingTurn};
+use vestibule_web::views::{ChooseDate, Message, Moment, Notice, OtherBasket, RemainingTurn};
 
 const REFRESH_SECS: u32 = 30;
 /// The end of a longer turn is shown as a date.
@@ -78,10 +81,19 @@ pub(super) async fn remaining_turn(visit: &mut Visit, date: &Arc<Showtime>) -> O
         left: ticket.session_expires_at.map_or(0, |at| secs_until(at, visit.app.ctx.clock.now())),
         until: distant_end(ticket, &status, visit.app.ctx.clock.now()),
         allowance: tour_allowance(&status, &buyer),
+        basket: other_basket(visit, caller, ticket, date).await,
     };
     // This replaces the banner.
     visit.current_showtime = Some(ticket.queue.showtime());
     Some(turn)
+}
+
+/// The buyer's oldest hold on another date. Only the round knows the holds of all dates.
+async fn other_basket(visit: &Visit, caller: Caller, ticket: &TicketView, date: &Showtime) -> Option<OtherBasket> {
+    let round = visit.app.ctx.cache.queue(ticket.queue).await.ok()?.status().await.ok()?;
+    let buyer = visit.app.queue.get_buyer_state(caller, &round, visit.index_min(date.group())).await.ok()?;
+    let hold = buyer.holds.iter().find(|hold| hold.showtime != date.id())?;
+    Some(OtherBasket { showtime: hold.showtime.to_string(), quantity: quantity(&hold.places) })
 }
 
 pub(super) async fn choose_date(
@@ -99,6 +111,8 @@ pub(super) async fn choose_date(
         until: distant_end(ticket, &context.status, context.now),
         allowance: tour_allowance(&context.status, &context.standing),
         baskets: baskets.map(|hold| hold.showtime.to_string()).collect(),
+        supply: supply_view(&context.status),
+        message: context.status.view.message.clone().map(|text| Message { text, at: None }),
     };
     let settings = FrameSettings { heading: None, refresh_secs: Some(REFRESH_SECS), notice };
     visit.render(StatusCode::OK, view, settings).await

@@ -4,12 +4,13 @@
 //! - Forms: `form` holds the submitted fields, `edits` finds conflicts with other people's changes, and `form_reader`
 //!   parses the fields. `address_form` and `invoice_form` are forms that buyers and staff share.
 //! - View models: `view_models`, `showtime_context`, `about` (event and seller), `sale_schedule`, `entry_requirements`,
-//!   `position`, `tour`, `pager`, `pass_rows`, `pass_terms` and `receipt_views`.
+//!   `position`, `chances`, `tour`, `pager`, `pass_rows`, `pass_terms` and `receipt_views`.
 //! - Parts of every page: `queue_banner` for buyers, and `performance_nav` for staff.
 //! - Others: `local_time` (the venue's time zone), `next_path`, `saved_buyer`, `join_receipt` and `email_frame`.
 
 pub(super) mod about;
 pub(super) mod address_form;
+pub(super) mod chances;
 pub(super) mod edits;
 pub(super) mod email_frame;
 pub(super) mod entry_requirements;

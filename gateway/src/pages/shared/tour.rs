@@ -3,7 +3,8 @@
 use super::view_models::{moment, money};
 use crate::cache::Status;
 use crate::services::BuyerState;
-use vestibule_engine::{QueueState, RoundStatus, SaleAudience, Timestamp, TourStatus};
+use vestibule_api::words;
+use vestibule_engine::{QueueState, RoundStatus, SaleAudience, Shortage, Supply, Timestamp, TourStatus};
 use vestibule_web::views::{Allowance, Preserialised, TourDate, TourRound, TourView};
 
 /// The time zone in which the times of a tour's rounds are shown: that of its first date.
@@ -22,6 +23,18 @@ pub(crate) fn live_rounds(tour: &TourStatus) -> Vec<&RoundStatus> {
     rounds
 }
 
+/// The round that opens after the one whose queue the status shows.
+pub(crate) fn later_round(status: &Status) -> Option<&RoundStatus> {
+    let rounds = live_rounds(status.tour()?);
+    let shown = rounds.iter().position(|round| round.round == status.queue().showtime());
+    rounds.into_iter().skip(shown.map_or(0, |index| index + 1)).find(|round| is_ahead(round))
+}
+
+/// The API's word for the reason why nothing is open, which scripts compare with the status.
+pub(crate) fn shortage_word(supply: &Supply) -> Option<&'static str> {
+    supply.shortage.map(|shortage| words::Shortage::from(shortage).as_str())
+}
+
 /// `None` unless the status is that of a tour's round or date.
 pub(crate) fn tour_view(status: &Status) -> Option<Preserialised<TourView>> {
     status.tour_view.get_or_init(|| build_tour_view(status)).clone()
@@ -38,13 +51,16 @@ fn build_tour_view(status: &Status) -> Option<Preserialised<TourView>> {
             venue: date.venue.name.clone(),
             city: date.venue.city.clone(),
             prices: left.prices.map(|range| range.map(money)),
-            available: u32::try_from(left.supply.open).unwrap_or(u32::MAX),
+            available: left.supply.open,
+            shortage: shortage_word(&left.supply),
             is_sold_out,
             offers_waitlist: is_sold_out && left.has_waitlist && are_waitlists_open,
         }
     });
     let dates: Vec<_> = dates.collect();
-    let rounds = live_rounds(tour).into_iter().map(|round| TourRound {
+    let supply = &status.sale.supply;
+    let has_nothing_left = supply.is_sold_out() || supply.shortage == Some(Shortage::CapReached);
+    let round_view = |round: &RoundStatus| TourRound {
         round: round.round.to_string(),
         name: round.name.clone(),
         state: round.state.as_str(),
@@ -52,14 +68,16 @@ fn build_tour_view(status: &Status) -> Option<Preserialised<TourView>> {
         needs_code: round.gate.admits == SaleAudience::Invited,
         is_ballot: round.ballot.is_some(),
         is_shown: round.round == status.queue().showtime(),
-    });
+        is_gone: has_nothing_left && round.round == status.view.showtime && !is_ahead(round),
+    };
     Some(Preserialised::new(TourView {
         tour: tour.tour.to_string(),
         is_round: status.view.showtime.is_round(),
         limit: tour.limit.seats_max,
         is_sold_out: !dates.is_empty() && dates.iter().all(|date| date.is_sold_out),
         dates,
-        rounds: rounds.collect(),
+        rounds: live_rounds(tour).into_iter().map(round_view).collect(),
+        later_round: later_round(status).map(round_view),
         next_round: status.is_past_round().then(|| tour.current_round.to_string()),
     }))
 }

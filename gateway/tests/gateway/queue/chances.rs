@@ -83,16 +83,16 @@ async fn status_and_tickets_have_the_chances_without_a_new_details_version() {
     assert_eq!(before["chances"], json!({"likelyUntil": 25, "unlikelyFrom": null}));
     assert_eq!(before["supply"], json!({"open": 50, "held": 0, "promised": 0, "reserved": 0, "shortage": null}));
     assert_eq!(sale.ticket(&guests[0]).await.get("chance"), None, "the first buyer has been called");
-    assert_eq!(sale.ticket(&guests[39]).await["chance"], "too_early");
+    assert_eq!(sale.ticket(&guests[39]).await["chance"], "tooEarly");
 
     sale.serve(&guests[..20]).await;
     let after = sale.status().await;
     assert_eq!(after["chances"], json!({"likelyUntil": 25, "unlikelyFrom": 38}));
     assert_eq!(after["detailsVersion"], before["detailsVersion"]);
-    for (place, chance) in [(25, "likely"), (26, "uncertain"), (37, "uncertain"), (38, "very_unlikely")] {
+    for (place, chance) in [(25, "likely"), (26, "uncertain"), (37, "uncertain"), (38, "veryUnlikely")] {
         let ticket = sale.ticket(&guests[place - 1]).await;
         assert_eq!((&ticket["chance"], &ticket["supply"]["open"]), (&json!(chance), &json!(10)), "{ticket}");
-        assert_eq!(ticket["etaSeconds"].is_null(), chance == "very_unlikely", "{ticket}");
+        assert_eq!(ticket["etaSeconds"].is_null(), chance == "veryUnlikely", "{ticket}");
     }
 
     let request = v1::ShowtimeRequest { showtime_id: sale.id.clone() };
@@ -115,7 +115,7 @@ async fn very_unlikely_replaces_the_waiting_time_with_the_offer_of_an_email() {
     let mut cem = joined(&fixture.world, &sale.path).await;
     sale.status().await;
     assert!(visible(&mut ann, &sale.path).await.contains(r#"data-chance="likely">"#), "{}", ann.page.html);
-    let early = [r#"data-chance="too_early">"#, "50 tickets are available at the moment", "Estimated wait"];
+    let early = [r#"data-chance="tooEarly">"#, "50 tickets are available at the moment", "Estimated wait"];
     assert_contains_all(&visible(&mut cem, &sale.path).await, &early);
 
     sale.serve(&buyers[..20]).await;
@@ -124,7 +124,7 @@ async fn very_unlikely_replaces_the_waiting_time_with_the_offer_of_an_email() {
     assert_contains_all(&visible(&mut bob, &sale.path).await, &[r#"data-chance="uncertain">"#, "Estimated wait"]);
     let page = visible(&mut cem, &sale.path).await;
     assert!(!page.contains("Estimated wait"), "{page}");
-    let (_, notice) = page.split_once(r#"data-chance="very_unlikely">"#).expect(&page);
+    let (_, notice) = page.split_once(r#"data-chance="veryUnlikely">"#).expect(&page);
     assert_contains_all(notice.split("</div>").next().unwrap(), &["You keep your place", "Notify me by email"]);
 }
 

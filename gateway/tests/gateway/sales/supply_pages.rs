@@ -37,7 +37,7 @@ async fn presale_at_its_cap_names_the_next_opening() {
     let buyer = tour.admit().await;
     let order = text(&tour.order(&buyer, 0, 2, "bob@example.org").await.expect(http::StatusCode::CREATED)["orderId"]);
     let mut cem = join(&world, &round).await;
-    assert!(notice(&cem, "in_baskets").contains("in other people’s baskets"));
+    assert!(notice(&cem, "inBaskets").contains("in other people’s baskets"));
 
     let card = json!({"method": {"type": "card", "token": "tok_ok"}});
     world.ok(&buyer.access, &format!("POST /orders/{order}/payments"), card).await;
@@ -46,9 +46,9 @@ async fn presale_at_its_cap_names_the_next_opening() {
     for (browser, kind) in [(&mut ann, "dates"), (&mut cem, "waiting")] {
         assert!(browser.open(&round).await.expect(200, kind).contains(r#"data-cell="left">Presale sold out<"#));
         let parts = ["The presale’s tickets are gone", "General sale", "Opens ", tour.rounds[1].as_str()];
-        assert_contains_all(notice(browser, "cap_reached"), &parts);
+        assert_contains_all(notice(browser, "capReached"), &parts);
     }
-    assert_contains_all(&cem.page.html, &[r#"data-chance="very_unlikely">"#, r#"data-cell="when">No tickets left."#]);
+    assert_contains_all(&cem.page.html, &[r#"data-chance="veryUnlikely">"#, r#"data-cell="when">No tickets left."#]);
     let event = Browser::new(&world).open(&format!("/events/{}", text(&status["tour"]["eventId"]))).await.html.clone();
     assert_contains_all(&event, &["The presale’s tickets are gone", "General sale"]);
 }
@@ -76,7 +76,7 @@ async fn reserved_wheelchair_spaces_are_not_counted_as_available() {
     world.advance(5 * SECOND).await;
     let parts = ["Only wheelchair spaces and companion seats are left", "/waitlist?wheelchair=1"];
     bob.open(&path).await.expect(200, "returns");
-    assert_contains_all(notice(&bob, "only_accessible"), &parts);
+    assert_contains_all(notice(&bob, "onlyAccessible"), &parts);
     assert_contains_all(&Browser::new(&world).open(&event).await.html, &[parts[0], parts[1], "Sold out"]);
 }
 

@@ -79,7 +79,7 @@ async fn waiting_page_lists_the_dates_and_says_when_all_have_sold_out() {
     ann.open(&path_of(&tour.dates[1])).await;
     submit(&mut ann, "/join", &[]).await;
     assert_contains_all(&ann.page.expect(200, "before").html, &["20 December", "22 December", "€25", "€50"]);
-    assert!(ann.page.contains(r#"data-shortage="sold_out" hidden"#));
+    assert!(ann.page.contains(r#"data-shortage="soldOut" hidden"#));
 
     // Every date's page leads to the same place.
     ann.open(&path_of(&tour.dates[2])).await.expect(200, "before");
@@ -89,7 +89,7 @@ async fn waiting_page_lists_the_dates_and_says_when_all_have_sold_out() {
         tour.block_all(date).await;
     }
     world.advance(2 * SECOND).await;
-    assert!(ann.open(&path_of(&tour.rounds[0])).await.contains(r#"data-shortage="sold_out">"#), "{}", ann.page.html);
+    assert!(ann.open(&path_of(&tour.rounds[0])).await.contains(r#"data-shortage="soldOut">"#), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]

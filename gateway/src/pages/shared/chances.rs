@@ -1,0 +1,34 @@
+//! A queue's supply and a waiting buyer's chances, as pages show them. Scripts show later changes from the status.
+
+use super::tour::{later_round, shortage_word};
+use crate::cache::Status;
+use vestibule_engine::{Chance, TicketState, TicketView};
+use vestibule_web::views::{self, ChancesView, SupplyView};
+
+pub(crate) fn supply_view(status: &Status) -> SupplyView {
+    let supply = &status.sale.supply;
+    let takes_wheelchair_requests = match status.tour() {
+        Some(tour) if status.view.showtime.is_round() => {
+            tour.dates.iter().any(|date| date.has_waitlist && date.supply.reserved > 0)
+        }
+        _ => status.view.sale.waitlist && supply.reserved > 0,
+    };
+    SupplyView {
+        shortage: shortage_word(supply),
+        takes_wheelchair_requests: takes_wheelchair_requests && later_round(status).is_none(),
+    }
+}
+
+/// `None` unless the ticket waits in a queue that sells seats.
+pub(crate) fn chances_view(status: &Status, ticket: &TicketView) -> Option<ChancesView> {
+    if ticket.state != TicketState::Waiting {
+        return None;
+    }
+    let chance = match status.sale.chances?.of(ticket.place?) {
+        Chance::Likely => views::Chance::Likely,
+        Chance::Uncertain => views::Chance::Uncertain,
+        Chance::TooEarly => views::Chance::TooEarly,
+        Chance::VeryUnlikely => views::Chance::VeryUnlikely,
+    };
+    Some(ChancesView { chance, tickets: status.sale.supply.open })
+}
