@@ -99,7 +99,8 @@ endpoints!(
 
     /// Gives up on the unsent invitations.
     ///
-    /// They count as undeliverable and are not sent. Their turns can then expire, and the ballot goes on.
+    /// They count as undeliverable. Their turns can then expire, and the ballot goes on. An invitation is still sent
+    /// if email works again while its turn is valid.
     pub static STOP_WAITING_FOR_INVITATIONS: Endpoint<(TourId, ShowtimeId), (), BallotBody> =
         Endpoint::post("/api/v1/tours/{tour}/rounds/{showtime}/ballot/stop-waiting")
             .for_organisation(Scope::Sales)

@@ -90,7 +90,7 @@ ballot-unsent = { $count ->
    *[other] { $count } Einladungen warten auf den Versand. Ihre Frist läuft so lange nicht ab.
 }
 ballot-stop = Nicht mehr auf E-Mails warten
-ballot-stop-next = Wartende Einladungen werden nicht verschickt und zählen als unzustellbar. Diese Personen können trotzdem kaufen, wenn sie die Seite rechtzeitig öffnen.
+ballot-stop-next = Wartende Einladungen gelten als unzustellbar, und ihre Frist beginnt zu laufen. Wir verschicken sie trotzdem, falls das rechtzeitig wieder möglich ist.
 ballot-end = Verlosung beenden
 ballot-end-next = Das lässt sich nicht rückgängig machen. Es wird niemand mehr eingeladen, und alle Teilnehmenden bekommen eine E-Mail. Noch gültige Einladungen bleiben nutzbar.
 ballot-ended = Diese Verlosung ist beendet.

@@ -90,7 +90,7 @@ ballot-unsent = { $count ->
    *[other] { $count } invitations are waiting to be emailed. Their time doesn’t run out meanwhile.
 }
 ballot-stop = Stop waiting for emails
-ballot-stop-next = Invitations that are waiting won’t be emailed, and count as undeliverable. Those people can still buy if they open the page in time.
+ballot-stop-next = Invitations that are waiting count as undeliverable, and their time starts to run out. We still email them if that becomes possible in time.
 ballot-end = End the ballot
 ballot-end-next = This can’t be undone. Nobody else is invited, and we email all entrants. Invitations that are still valid can be used.
 ballot-ended = This ballot has ended.

@@ -193,7 +193,8 @@ queries! {
             /// The receiver.
             receiver: u64,
         } as GetDeliveryAttempts => DeliveryAttempts: Vec<DeliveryAttempt>;
-        /// The tickets in a range of queue positions that have contact details.
+        /// The tickets in a range of queue positions that have contact details. In a ballot, those whose invitation is
+        /// unsent, and after an undeliverable one, also all with a live turn.
         Reachable {
             /// The showtime.
             showtime: ShowtimeId,

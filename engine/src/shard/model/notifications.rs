@@ -243,7 +243,9 @@ impl Model {
         let mut views = self.ticket_views(id);
         views.retain(|view| view.place.is_some_and(|place| from <= place && place <= to));
         views.retain(|view| match self.ballots.get(&id) {
-            Some(ballot) => ballot.unsent.contains(&view.place.unwrap()),
+            Some(ballot) => {
+                ballot.unsent.contains(&view.place.unwrap()) || ballot.undeliverable > 0 && view.claim_by.is_some()
+            }
             None => self.shows[&id].notifications.contacts.contains_key(&view.user),
         });
         views.sort_by_key(|view| view.place);

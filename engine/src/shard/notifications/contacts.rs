@@ -118,11 +118,12 @@ impl Shard {
     }
 
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> QueryStep<Self> {
-        if let Some(ballot) = self.ballot(id) {
+        let ballot = self.ballot(id);
+        if let Some(ballot) = ballot.filter(|ballot| !ballot.has_given_up()) {
             return QueryStep::Answer(ShardAnswer::Reachable(ballot.reachable(from, to)));
         }
         let has_contacts = self.notifications.contacts.with_prefix(&[id.0]).next().is_some();
-        let showtime = if has_contacts { self.showtimes.get(&id) } else { None };
+        let showtime = if has_contacts || ballot.is_some() { self.showtimes.get(&id) } else { None };
         let Some(showtime) = showtime else { return QueryStep::Answer(ShardAnswer::Reachable(Reachable::default())) };
         let to = to.min(showtime.queue.head.joined);
         let last = to.min(from.saturating_add(PLACES_PER_ANSWER_MAX - 1));
@@ -132,13 +133,15 @@ impl Shard {
     fn find_reachable(&self, id: ShowtimeId, mut places: RangeInclusive<u64>, mut found: Reachable) -> QueryStep<Self> {
         let mut budget = QueryBudget::new(&self.state.bounds);
         while let (Some(showtime), Some(place)) = (self.showtimes.get(&id), places.next()) {
-            let has_contact = |number: &TicketNumber| {
-                showtime
+            let is_reachable = |&number: &TicketNumber| match self.ballot(id) {
+                // Any winner with a live turn may be one whose invitation was given up.
+                Some(ballot) => ballot.is_unsent(place) || self.ticket_view(showtime, number).claim_by.is_some(),
+                None => showtime
                     .queue
-                    .owner(*number)
-                    .is_some_and(|user| self.notifications.contacts.contains_key(&key(id, user)))
+                    .owner(number)
+                    .is_some_and(|user| self.notifications.contacts.contains_key(&key(id, user))),
             };
-            found.tickets.extend(showtime.queue.ticket_at(place, showtime.sale().method).filter(has_contact));
+            found.tickets.extend(showtime.queue.ticket_at(place, showtime.sale().method).filter(is_reachable));
             budget.spend(cost::DRAW_POSITION);
             if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.find_reachable(id, places, found)));

@@ -27,6 +27,15 @@ impl Ballot {
         Self { turn, unsent: BTreeMap::new(), undeliverable: 0, purchases: 0 }
     }
 
+    /// Whether the ballot has stopped waiting for any invitation. It does not store for which.
+    pub(in crate::shard) const fn has_given_up(&self) -> bool {
+        self.undeliverable > 0
+    }
+
+    pub(in crate::shard) fn is_unsent(&self, place: u64) -> bool {
+        self.unsent.contains_key(&place)
+    }
+
     /// The winners at these positions who wait for their invitation.
     pub(in crate::shard) fn reachable(&self, from: u64, to: u64) -> Reachable {
         let wanted = self.unsent.range(from..).take_while(|(place, _)| **place <= to);
