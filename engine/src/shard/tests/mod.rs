@@ -59,6 +59,7 @@ mod show;
 mod sinks;
 mod storage;
 mod sums;
+mod supply;
 mod tours;
 mod transactions;
 mod visits;

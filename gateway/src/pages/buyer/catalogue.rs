@@ -240,7 +240,7 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
         }
         row.is_only_accessible_left = status.as_ref().is_some_and(|status| status.sale.has_only_accessible);
         if let Some(status) = status.as_ref().filter(|status| status.sale.supply.open == 0) {
-            row.invites_to_waitlist = visit.invites_to_waitlist(record.showtime, &status.view, false).await;
+            row.invites_to_waitlist = visit.invites_to_waitlist(record.showtime, status, false).await;
         }
         if let Some(status) = &status
             && (visit.knows_sale(record.showtime) || waitlists.contains(&record.showtime))

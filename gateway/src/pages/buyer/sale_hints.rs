@@ -40,7 +40,7 @@ impl SaleHints {
                 .filter(|gate| *gate != Gate::default())
                 .map(|gate| requirements_view(&visit.app, &gate)),
             is_only_accessible_left: status.sale.has_only_accessible,
-            invites_to_waitlist: !has_hold && visit.invites_to_waitlist(id, &status.view, is_choosing).await,
+            invites_to_waitlist: !has_hold && visit.invites_to_waitlist(id, status, is_choosing).await,
             waitlist_position: context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1)),
         };
         Self { view, has_gate_to_pass }

@@ -1,16 +1,17 @@
 //! How buyers reach a waitlist and its offers from other pages: invitations to join, and forms that an offer's link
 //! authorises.
 
+use crate::cache::Status;
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::{available_count, path_of};
+use crate::pages::shared::showtime_context::path_of;
 use crate::pages::shared::visit::Visit;
 use crate::tokens::{Caller, PlaceGrant};
 use futures::FutureExt;
 use std::time::Duration;
-use vestibule_engine::{ShowtimeId, ShowtimeView, TicketId, TicketNumber};
+use vestibule_engine::{ShowtimeId, TicketId, TicketNumber};
 use vestibule_notifications::OfferLink;
 
 /// After this timeout a page omits the invitation.
@@ -28,13 +29,13 @@ pub(super) fn offer_ended_path_of(id: ShowtimeId) -> String {
 impl Visit {
     /// Whether to invite the visitor to the waitlist. While seats are available, only a visitor who is choosing
     /// seats is invited, unless the organiser has opened the waitlist early.
-    pub(super) async fn invites_to_waitlist(&self, id: ShowtimeId, status: &ShowtimeView, is_choosing: bool) -> bool {
-        if !status.sale.waitlist {
+    pub(super) async fn invites_to_waitlist(&self, id: ShowtimeId, status: &Status, is_choosing: bool) -> bool {
+        if !status.view.sale.waitlist {
             return false;
         }
         let read = tokio::time::timeout(TIMEOUT, self.app.queue.waitlist_availability(id).boxed());
         let Ok(Ok(waitlist)) = read.await else { return false };
-        waitlist.is_accepting && (is_choosing || waitlist.terms.is_open || available_count(status) == 0)
+        waitlist.is_accepting && (is_choosing || waitlist.terms.is_open || status.sale.supply.open == 0)
     }
 
     /// Makes the visitor the buyer of the offer whose link the form carries, for that showtime only. Opening the link

@@ -20,6 +20,10 @@ pub(super) fn entries() -> Vec<Entry> {
 macro_rules! choice_refusal_cases {
     ($command:ident, $common:ident) => {
         |command| match command {
+            ShardCommand::$command(args) if args.showtime.tour().is_some() => vec![
+                row!($command, "CapReached", "8s org tour cap 1 on=round2", |_ask| {}),
+                row!($command, "SeatsPromised", "8s org tour limit limit=100", |_ask| {}),
+            ],
             ShardCommand::$command($command { choice: SeatChoice::Named(_), .. }) => {
                 let mut rows = $common();
                 rows.extend([
@@ -90,6 +94,17 @@ macro_rules! choice_refusal_cases {
     };
 }
 
+/// A hold in a tour's general sale, while a winner of its ballot has not bought yet.
+fn hold_after_ballot() -> ShardCommand {
+    ShardCommand::HoldSeats(HoldSeats {
+        showtime: super::tours::TOUR.date(0),
+        user: user_id("ann"),
+        ticket: Some(TicketNumber(1)),
+        channel: None,
+        choice: SeatChoice::Best(best(2)),
+    })
+}
+
 fn hold_seats() -> Entry {
     Entry {
         verb: "hold",
@@ -106,6 +121,14 @@ fn hold_seats() -> Entry {
             (hold_command(user_id("ann"), SeatChoice::Named(seats(&["B1"]))), no_setup),
             (hold_command(user_id("ann"), SeatChoice::Best(best(2))), no_setup),
             (hold_command(user_id("ann"), SeatChoice::Area { area: AreaId(0), quantity: 2 }), no_setup),
+            (hold_after_ballot(), |world| {
+                script(
+                    world,
+                    "5s org tour create draw opens=6s ballot=100s limit=2; 5s org sale fifo on=date1; \
+                     5s org tour join on=date1; 5s bob people qualify mail=bob@example.org on=round1; \
+                     5s org tour round fifo opens=7s; 8s ann join on=round2; 8s ann claim on=round2",
+                );
+            }),
         ],
         refusal_cases: choice_refusal_cases!(HoldSeats, hold_refusal_cases),
         weight: 160,

@@ -38,6 +38,34 @@ fn parse_limit(words: &[&str]) -> TourLimit {
     }
 }
 
+/// Parses `3` or `50%`.
+fn parse_cap(word: &str) -> RoundCap {
+    match word.strip_suffix('%') {
+        Some(percent) => RoundCap::Percent(percent.parse().unwrap()),
+        None => RoundCap::Tickets(word.parse().unwrap()),
+    }
+}
+
+/// Sets or removes the cap of a round, which may not exist. A few caps are invalid.
+pub(in crate::shard::tests) fn random_cap_change(dice: &mut SeededRng, round: u8) -> ShardCommand {
+    let cap = match dice.below(8) {
+        0 => None,
+        1..4 => Some(RoundCap::Percent(dice.pick(&[5, 10, 20, 50, 101]))),
+        _ => Some(RoundCap::Tickets(dice.pick(&[0, 2, 3, 5, 8, 12]))),
+    };
+    tour_command(TOUR, TourChange::SetCap(TOUR.round(round).own_queue(), cap))
+}
+
+/// A ballot with long turns, and a general sale that opens while they last.
+pub(in crate::shard::tests) fn random_overlapping_rounds(dice: &mut SeededRng) -> ShardCommand {
+    let mut ballot = as_ballot(random_round(dice, 500), Millis(dice.pick(&[20_000, 600_000])));
+    ballot.sale = Sale { method: Method::Draw, prequeue_at: None, beacon: None, ..ballot.sale };
+    let mut general = random_round(dice, 3_000);
+    general.sale = Sale { method: Method::Fifo, prequeue_at: None, beacon: None, ..general.sale };
+    let limit = TourLimit { seats_max: Some(dice.pick(&[4, 7, 12, 20])), counts_addresses: false };
+    tour_command(TOUR, TourChange::Create(OrganisationId(1), limit, vec![ballot, general]))
+}
+
 fn creation() -> TourChange {
     TourChange::Create(
         OrganisationId(1),
@@ -155,12 +183,19 @@ pub(super) fn entries() -> Vec<Entry> {
                     }
                     "remove" => TourChange::RemoveRound(showtime.own_queue()),
                     "write" => write_to_entrants(showtime, EntrantGroup::Everybody, rest.join(" ")),
+                    "cap" => TourChange::SetCap(showtime.own_queue(), rest.first().copied().map(parse_cap)),
                     "stop" => TourChange::StopWaiting(showtime),
                     _ => return join_command(showtime),
                 },
             )
         },
-        samples: (10_600..).zip(changes.map(|change| tour_command(TOUR, change))).collect(),
+        samples: (10_600..)
+            .zip(changes.map(|change| tour_command(TOUR, change)))
+            .chain([(
+                10_690,
+                tour_command(TOUR, TourChange::SetCap(TOUR.round(1).own_queue(), Some(RoundCap::Percent(40)))),
+            )])
+            .collect(),
         valid_cases: vec![
             (tour_command(TOUR, TourChange::AddRound(parse_round(&["fifo", "opens=99s"]))), |world| {
                 script(world, "5s org tour create fifo");
@@ -187,6 +222,10 @@ pub(super) fn entries() -> Vec<Entry> {
         generate: |dice, model, of| {
             let soon = model.now.0 + dice.below(20_000);
             let tour = if dice.one_in(20) { TourId::new(GROUP, 9) } else { TOUR };
+            if model.level >= 7 && dice.one_in(6) {
+                let round = dice.below(3) as u8;
+                return random_cap_change(dice, round);
+            }
             if let Some(&round) = model.ballots.keys().next()
                 && !dice.one_in(8)
             {

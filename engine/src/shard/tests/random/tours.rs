@@ -1,6 +1,9 @@
 //! Random runs with a tour, and the rules that every step of a tour must keep.
 
-use super::commands::tours::{TOUR, join_command, random_ballot_creation, random_creation, random_pass_terms};
+use super::commands::tours::{
+    TOUR, join_command, random_ballot_creation, random_cap_change, random_creation, random_overlapping_rounds,
+    random_pass_terms,
+};
 use super::*;
 
 const MIX: &[(&str, usize)] = &[
@@ -75,11 +78,17 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
     }
     for order in after.orders.iter().filter(|it| limit.counts_addresses && it.email != ERASED_ADDRESS) {
         let taken = |model: &Model| -> u32 {
-            model.dates(TOUR).into_iter().map(|date| model.taken_by_address(date, &order.email)).sum()
+            model
+                .dates(TOUR)
+                .into_iter()
+                .filter(|&date| model.counts_in_tour(date))
+                .map(|date| model.taken_by_address(date, &order.email))
+                .sum()
         };
         require(taken(after) <= taken(before).max(max), "an address's total rose above the limit")?;
     }
     let events = after.events(before.last_sequence() + 1).unwrap_or_default();
+    check_caps_and_promises(before, after, command, events)?;
     for round in after.rounds(TOUR) {
         let show = &after.shows[&round];
         let has_place = |it: &&crate::shard::model::ModelTicket| {
@@ -112,6 +121,53 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
     let calling = after.rounds(TOUR).into_iter().map(|round| after.shows[&round].state);
     require(calling.filter(|it| matches!(it, QueueState::Open | QueueState::Paused)).count() <= 1, "two rounds call")?;
     require(after.dates(TOUR).iter().all(|date| after.shows[date].tickets.is_empty()), "a date has a queue")
+}
+
+/// No buyer exceeds a cap or breaks a promise. Staff may do both.
+fn check_caps_and_promises(
+    before: &Model,
+    after: &Model,
+    command: &ShardCommand,
+    events: &[EventRecord],
+) -> Result<(), String> {
+    let is_by_buyer = matches!(
+        name_of(command).as_str(),
+        "HoldSeats"
+            | "HoldWithLatestTicket"
+            | "ChangeHold"
+            | "RecordPayment"
+            | "EnterWaitlist"
+            | "JoinQueue"
+            | "ReleaseHold"
+    );
+    // A deadline may have taken a date or some seats off sale, or moved the limit, before the command.
+    let takes_seats = |it: &EventRecord| match it.event {
+        Event::QueueClosed => it.showtime.is_some_and(|id| !id.is_round()),
+        Event::SeatsBlocked { .. } | Event::AreaSized { .. } => true,
+        _ => false,
+    };
+    if !is_by_buyer || events.iter().any(takes_seats) {
+        return Ok(());
+    }
+    for round in before.rounds(TOUR) {
+        let exceeds = |date, max: u64| {
+            after.taken_in_round(round, date, true) > before.taken_in_round(round, date, true).max(max)
+        };
+        let is_exceeded = match after.cap_of(round) {
+            None => false,
+            Some(RoundCap::Tickets(tickets)) => exceeds(None, tickets.into()),
+            Some(RoundCap::Percent(percent)) => {
+                before.dates(TOUR).into_iter().any(|date| exceeds(Some(date), after.share_of(date, percent)))
+            }
+        };
+        if is_exceeded {
+            return Err("a round has exceeded its cap".into());
+        }
+    }
+    if before.shortfall_of_tour(TOUR) == 0 && after.shortfall_of_tour(TOUR) > 0 {
+        return Err("a buyer has taken the seats of a winner".into());
+    }
+    Ok(())
 }
 
 /// Runs tours with these further commands in the mix. `plan` gives a run's first commands, around those that add its dates.
@@ -155,12 +211,7 @@ fn machine_and_model_agree_on_tours() {
 #[test]
 fn machine_and_model_agree_on_ballots() {
     let tally = run_tours(&[("ChangeTour", 8), ("LeaveQueue", 1)], 15_000, |dice, dates| {
-        let entries = (1..=6 + dice.below(8)).map(|number| {
-            let credentials = Credentials { address: Some(AddressKey(number.into())), ..Credentials::default() };
-            let user = UserId(number.into());
-            let entry = IdentityCommand::Qualify { showtime: TOUR.first_round(), user, credentials, joins: true };
-            ShardCommand::Identity(Box::new(entry))
-        });
+        let entries = (1..=6 + dice.below(8)).map(ballot_entry);
         [vec![random_ballot_creation(dice)], dates, entries.collect()].concat()
     });
     for kind in [EventKind::ClaimsExtended, EventKind::ClaimsMissed, EventKind::BallotEnded, EventKind::OrderCompleted]
@@ -188,6 +239,43 @@ fn machine_and_model_agree_on_ballots_whose_dates_change() {
     for kind in [EventKind::EntrantsInformed, EventKind::BallotEnded, EventKind::StartChanged, EventKind::QueueLeft] {
         assert!(tally.events.contains_key(&kind), "no {kind:?}");
     }
+}
+
+fn ballot_entry(number: u64) -> ShardCommand {
+    let credentials = Credentials { address: Some(AddressKey(number.into())), ..Credentials::default() };
+    let user = UserId(number.into());
+    let entry = IdentityCommand::Qualify { showtime: TOUR.first_round(), user, credentials, joins: true };
+    ShardCommand::Identity(Box::new(entry))
+}
+
+#[test]
+fn machine_and_model_agree_on_caps() {
+    let tally = run_tours(&[("ReleaseHold", 1)], 10_000, |dice, dates| {
+        let caps = vec![random_cap_change(dice, 0), random_cap_change(dice, 1)];
+        [vec![random_creation(dice)], dates, caps].concat()
+    });
+    for command in ["HoldSeats", "ChangeHold"] {
+        assert!(tally.reasons.contains(&(command.into(), "CapReached".into())), "{command} never reached a cap");
+    }
+}
+
+#[test]
+fn machine_and_model_agree_on_a_general_sale_after_a_ballot() {
+    let tally = run_tours(&[("LeaveQueue", 1)], 15_000, |dice, dates| {
+        let mut planned = [vec![random_overlapping_rounds(dice)], dates].concat();
+        if dice.one_in(3) {
+            planned.push(random_cap_change(dice, 0));
+        }
+        if dice.one_in(2) {
+            let showtime = TOUR.date(0);
+            let start = ShowtimeChange::Start(Timestamp(3_600_000 + dice.pick(&[20_000, 600_000])), 1);
+            planned.push(ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: Some(1) }));
+            planned.push(ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, vec![start])));
+        }
+        planned.extend((1..=2 + dice.below(4)).map(ballot_entry));
+        planned
+    });
+    assert!(tally.reasons.contains(&("HoldSeats".into(), "SeatsPromised".into())), "no hold met a promise");
 }
 
 #[test]
