@@ -29,6 +29,8 @@ const BACKOFF_MIN: Duration = Duration::from_millis(20);
 const BACKOFF_MAX: Duration = Duration::from_secs(1);
 /// How often a watch is checked against the group's leader.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// After this many more checks, a watch must have delivered the events that one check has missed.
+const CATCH_UP_CHECKS: u32 = 3;
 /// The maximum number of events that are applied before waiting streams are woken.
 const EVENTS_AT_ONCE_MAX: usize = 512;
 
@@ -99,6 +101,22 @@ struct SnapshotResult {
 struct LeaderPosition {
     history: u64,
     last: Sequence,
+}
+
+/// The events that a watch had not delivered when it was checked.
+struct Backlog {
+    /// The first of them that was missing at the latest check.
+    next: Sequence,
+    last: Sequence,
+    checks: u32,
+}
+
+impl Backlog {
+    /// Records a later check. Returns whether the watch has stalled, or is too slow to catch up.
+    fn is_overdue(&mut self, next: Sequence) -> bool {
+        self.checks += 1;
+        std::mem::replace(&mut self.next, next) == next || self.checks >= CATCH_UP_CHECKS
+    }
 }
 
 impl Task {
@@ -184,7 +202,7 @@ impl Task {
         let (checks, mut checked) = mpsc::channel::<LeaderPosition>(1);
         let mut silent = tokio::time::interval_at(Instant::now() + CHECK_INTERVAL, CHECK_INTERVAL);
         silent.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut missed = None;
+        let mut missed: Option<Backlog> = None;
         loop {
             tokio::select! {
                 _ = silent.tick() => self.check(&checks),
@@ -199,9 +217,13 @@ impl Task {
                     if last < next {
                         *self.complete_at.lock() = Instant::now();
                         missed = None;
-                    } else if missed.replace(next) == Some(next) {
-                        // The last check missed the same event: the watch does not deliver it.
-                        return WatchEnd::Broken(WatchError::Interrupted(format!("event {next} was not delivered")));
+                    } else if let Some(backlog) = missed.as_mut().filter(|backlog| next <= backlog.last) {
+                        // The next watch begins on a replica that has what this check has seen.
+                        if backlog.is_overdue(next) {
+                            return WatchEnd::Broken(WatchError::Interrupted(format!("event {next} was not delivered")));
+                        }
+                    } else {
+                        missed = Some(Backlog { next, last, checks: 0 });
                     }
                 }
                 newcomer = self.subscribe_rx.recv() => {
@@ -331,4 +353,17 @@ async fn snapshot(
     let history = events.fetch_history().await.unwrap_or(0);
     let found = cluster.find(GetSeats(showtime.id()), 0).await?;
     Ok(found.map(|view| (history, view)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stalled_or_slow_watch_is_overdue() {
+        let backlog = || Backlog { next: 10, last: 900, checks: 0 };
+        assert!(backlog().is_overdue(10), "the watch has stalled");
+        let mut slow = backlog();
+        assert_eq!([11, 12, 13].map(|next| slow.is_overdue(next)), [false, false, true]);
+    }
 }
