@@ -2,7 +2,7 @@
 
 use super::Model;
 use super::show::ModelTicketState;
-use super::validation::{bounds, check_text_len};
+use super::validation::check_text_len;
 use crate::*;
 use std::collections::BTreeSet;
 
@@ -124,9 +124,6 @@ impl Model {
         check_text_len("subject", &message.subject, 1, 150)?;
         check_text_len("text", &message.text, 1, 5_000)?;
         self.ballot_mut(tour, id)?;
-        if self.shows[&id].tickets.is_empty() {
-            return Err(bounds("to", "nobody has entered the ballot"));
-        }
         let stored = HolderMessage { at: self.now, subject: message.subject.clone(), text: message.text.clone() };
         let notifications = &mut self.show_mut(id).notifications;
         let index = notifications.messages.len() as u32;

@@ -59,7 +59,7 @@ fn chosen_end_stays_until_it_is_removed() {
         1s org update closes=300s on=round1 => updated
         2s org start 900s v2 on=date2       => done
         end                                 => 300s
-        3s org update closes=none on=round1 => updated
+        3s org update closes=never on=round1 => updated
         end                                 => 900s
     "#]]);
 }
@@ -91,7 +91,6 @@ fn end_that_a_page_of_level_6_chose_follows_a_postponement() {
 fn entrants_hear_of_a_moved_draw_a_message_and_a_cancelled_date() {
     check(expect![[r#"
         tour                                                          => created
-        0s org tour write Hello on=round1                             => refused: to is out of bounds: nobody has entered the ballot
         1s repeat 4 u{} people qualify mail=u{}@example.org on=round1 => #4 prequeue
         1s org show news                                              => Entered for #1 to #1, Entered for #2 to #2, Entered for #3 to #3, Entered for #4 to #4
         2s org update opens=20s on=round1                             => updated

@@ -66,9 +66,6 @@ impl Shard {
         if id.tour() != Some(tour) || self.ballot(id).is_none() {
             return Err(Refusal::NoSuchShowtime);
         }
-        if self.queue(queue).queue.head.joined == 0 {
-            return Err(Refusal::out_of_bounds("to", "nobody has entered the ballot"));
-        }
         let index = self.notifications.messages_of(id).count();
         check_capacity("messages to entrants", index, MESSAGES_MAX)?;
 
