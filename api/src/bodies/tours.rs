@@ -77,12 +77,34 @@ pub struct BallotInput {
     pub turn_seconds: Option<u32>,
 }
 
+/// The entrants who get a message: all who have not withdrawn, those not invited so far, or those with a valid invitation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum EntrantGroupName {
+    Everybody,
+    Waiting,
+    Invited,
+}
+
+/// The body of `POST /tours/{tour}/rounds/{showtime}/ballot/messages`.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct EntrantMessageInput {
+    pub to: EntrantGroupName,
+    /// The subject, up to 150 characters.
+    #[schema(min_length = 1)]
+    pub subject: String,
+    /// The text, up to 5,000 characters. An empty line starts a new paragraph. `{show}` and `{house}` are filled in.
+    #[schema(min_length = 1)]
+    pub text: String,
+}
+
 /// A ballot's settings and progress.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct BallotBody {
     pub turn_seconds: u64,
-    /// Once the ballot is drawn, this includes entries that were withdrawn.
+    /// The people who have entered, without those who withdrew before they were invited.
     pub entries: u64,
     /// The winners who were called.
     pub invited: u64,

@@ -1,9 +1,19 @@
 //! Conversions for [`bodies::tours`](crate::bodies::tours).
 
 use crate::bodies::pass_terms::PassTermsBody;
-use crate::bodies::tours::{BallotBody, TourBody, TourDateBody, TourRoundBody};
+use crate::bodies::tours::{BallotBody, EntrantGroupName, TourBody, TourDateBody, TourRoundBody};
 use crate::time::Time;
 use vestibule_engine::{BallotStatus, DateStatus, RoundStatus, TourDate, TourListing, TourStatus};
+
+impl From<EntrantGroupName> for vestibule_engine::EntrantGroup {
+    fn from(name: EntrantGroupName) -> Self {
+        match name {
+            EntrantGroupName::Everybody => Self::Everybody,
+            EntrantGroupName::Waiting => Self::Waiting,
+            EntrantGroupName::Invited => Self::Invited,
+        }
+    }
+}
 
 impl BallotBody {
     pub const fn new(ballot: BallotStatus, entries: u64) -> Self {

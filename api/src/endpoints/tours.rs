@@ -2,8 +2,8 @@
 
 use crate::bodies::showtimes::{MadeShowtime, ShowtimeInput};
 use crate::bodies::tours::{
-    BallotBody, BallotInput, TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput,
-    TourRoundNameInput,
+    BallotBody, BallotInput, EntrantMessageInput, TourBody, TourInput, TourLimitInput, TourList, TourRoundBody,
+    TourRoundInput, TourRoundNameInput,
 };
 use crate::code::Code;
 use crate::endpoint::{Endpoint, Tag, endpoints};
@@ -107,6 +107,18 @@ endpoints!(
             .audited_as("invitations")
             .takes_idempotency_key()
             .returns(200, "The ballot");
+
+    /// Emails a ballot's entrants. Limited to 20 messages per ballot.
+    ///
+    /// Each entrant's group is decided when their email is sent. Recipients who have unsubscribed are skipped.
+    pub static WRITE_TO_ENTRANTS: Endpoint<(TourId, ShowtimeId), EntrantMessageInput, ()> =
+        Endpoint::post("/api/v1/tours/{tour}/rounds/{showtime}/ballot/messages")
+            .for_organisation(Scope::Sales)
+            .audited_as("message-entrants")
+            .takes_idempotency_key()
+            .takes(|| json!({"to": "waiting", "subject": "A new date", "text": "Your entry also counts for 4 May."}))
+            .returns_empty(202, "Queued for delivery")
+            .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::AtCapacity]);
 
     /// Puts another date of a tour on sale.
     ///

@@ -39,6 +39,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ),
     ("links of the order", "an order's ticket link can be renewed at most {max} times: keep the current link"),
     ("members", "an organisation can have at most {max} members: remove one"),
+    ("messages to entrants", "a ballot can send at most {max} messages: post an announcement on its page instead"),
     ("messages to ticket holders", "a showtime can send at most {max} messages: write to the guest list yourself"),
     ("nodes", "a cluster can register at most {max} nodes, removed ones included: restore a backup into a new one"),
     (

@@ -7,7 +7,9 @@ use crate::http::email_path::EmailPath;
 use crate::http::extract::{Body, Id, NoBody, OptionalBody, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::responses::{ApiResult, Reply, accepted, download, json, no_content, replayed};
-use crate::services::{AppState, Bounce, ContactMethods, OrderDocumentKind, WriteResult, validate_email_template};
+use crate::services::{
+    AppState, Bounce, ContactMethods, OrderDocumentKind, WriteResult, entrant_message, validate_email_template,
+};
 use crate::tokens::Caller;
 use axum::extract::State;
 use http::StatusCode;
@@ -17,9 +19,10 @@ use vestibule_api::bodies::mail::{
     TrialMailInput, WordingBody, WordingInput,
 };
 use vestibule_api::bodies::settings::{EmailPreviewBody, WordingPatch};
+use vestibule_api::bodies::tours::EntrantMessageInput;
 use vestibule_api::endpoint::Raw;
 use vestibule_api::time::Time;
-use vestibule_engine::{Contact, HolderMessage, OrderId, ShowtimeId, TicketId};
+use vestibule_engine::{Contact, HolderMessage, OrderId, ShowtimeId, TicketId, TourId};
 use vestibule_notifications::{Email, EmailKind, EmailTemplate, OrganisationSettings, colour_text};
 use vestibule_web::Language;
 
@@ -220,6 +223,18 @@ pub(super) async fn send_notice(
 ) -> ApiResult<()> {
     let wording = validate_email_template(None, &input.subject, &input.text)?;
     empty_response(accepted(), &app.notifications.write_to_holders(caller, id, &key, &wording, true).await?)
+}
+
+pub(super) async fn write_to_entrants(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<EntrantMessageInput>,
+) -> ApiResult<()> {
+    let message = entrant_message(input.to.into(), &input.subject, &input.text)?;
+    empty_response(accepted(), &app.notifications.write_to_entrants(caller, tour, round, &key, message).await?)
 }
 
 pub(super) async fn resend(

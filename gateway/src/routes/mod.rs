@@ -248,6 +248,7 @@ pub(crate) static ROUTES: &[ApiRoute] = api_routes! {
     GET_BALLOT => tours::show_ballot;
     UPDATE_BALLOT => tours::change_ballot;
     STOP_WAITING_FOR_INVITATIONS => tours::stop_waiting;
+    WRITE_TO_ENTRANTS => emails::write_to_entrants;
     ADD_TOUR_DATE => tours::add_date;
     GET_PHASES => phases::show_phases;
     SET_PHASES => phases::set_phases;

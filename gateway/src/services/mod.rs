@@ -99,6 +99,7 @@ pub(crate) use inventory::seat_request::{SeatRequest, seat_ids};
 pub(crate) use inventory::ticket_choices::ticket_types_by_line;
 pub(crate) use notifications::dead_letters::{DeadLetterLane, DeadLetterLaneId, DeadLetters};
 pub(crate) use notifications::emails::{Bounce, validate_email_template};
+pub(crate) use notifications::entrants::entrant_message;
 pub(crate) use notifications::webhooks::{EndpointChange, WebhookLogEntry};
 pub(crate) use operations::admin_client::ClusterOverview;
 pub(crate) use operations::health::monitor_clock_skew;

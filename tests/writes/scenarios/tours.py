@@ -19,6 +19,8 @@ def tours(organisation: Organisation, caller: Client) -> None:
     caller.call("PATCH /tours/{tour}/rounds/{showtime}", tour, round_id, body={"name": "Fan ballot"})
     caller.call("PATCH /tours/{tour}/rounds/{showtime}/ballot", tour, round_id, body={"turnSeconds": 3600})
     caller.call("POST /tours/{tour}/rounds/{showtime}/ballot/stop-waiting", tour, round_id)
+    message = {"to": "everybody", "subject": "News", "text": "We have added a date."}
+    caller.call("POST /tours/{tour}/rounds/{showtime}/ballot/messages", tour, round_id, body=message)
 
 
 def pass_terms(organisation: Organisation, caller: Client) -> None:

@@ -3,11 +3,11 @@
 use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::views::{
-    BallotPage, BallotState, BallotStats, Checkout, Console, EventPage, LateMailing, Order, OrderState, PassTerm,
-    PassTermsView, Planner, PlannerFieldError, ResalePage, SaleSchedule, Show,
+    BallotPage, BallotState, BallotStats, Checkout, Console, EventPage, Forms, LateMailing, Message, Order, OrderState,
+    PassTerm, PassTermsView, Planner, PlannerFieldError, ResalePage, SaleSchedule, Show,
 };
 
-const STATES: [(&str, BallotState); 11] = [
+const STATES: [(&str, BallotState); 13] = [
     ("not-yet", BallotState::NotYet),
     ("open", BallotState::Open),
     ("drawn", BallotState::Drawn),
@@ -19,6 +19,8 @@ const STATES: [(&str, BallotState); 11] = [
     ("expired", BallotState::Expired),
     ("not-invited", BallotState::NotInvited),
     ("left", BallotState::Left),
+    ("awaiting-draw", BallotState::AwaitingDraw),
+    ("no-dates", BallotState::NoDates),
 ];
 
 fn strict_terms() -> PassTermsView {
@@ -51,7 +53,11 @@ fn add_ballots(samples: &mut Vec<Sample>) {
             has_ended: matches!(state, BallotState::Over | BallotState::NotInvited),
             is_signed_in: index >= 4,
             ticket: (index >= 4).then(|| "ticket_13".to_owned()),
-            place: (index >= 5).then_some(if state == BallotState::Waiting { 14_377 } else { 8_204 }),
+            place: (state == BallotState::Waiting).then_some(14_377),
+            chances: None,
+            message: (state == BallotState::Waiting)
+                .then(|| Message { text: "We’ve added a third date.".to_owned(), at: None }),
+            has_withdrawn: state == BallotState::Open,
             claim_by: Some(moment(OPENING + 2 * DAY)),
             pass_terms: Some(terms.clone()),
             state,
@@ -67,10 +73,29 @@ fn add_ballots(samples: &mut Vec<Sample>) {
             ..SaleSchedule::default()
         });
     }
-    let figures = BallotStats { entries: 412_806, invited: 9_120, purchases: 6_411, undeliverable: 38, unsent: 500 };
+    let figures = BallotStats {
+        entries: 412_806,
+        invited: 9_120,
+        purchases: 6_411,
+        undeliverable: 38,
+        unsent: 500,
+        forms: Forms::default(),
+    };
     for (base, name) in [("tour-dashboard", "ballot-dashboard"), ("tour-superseded", "ballot-dashboard-ended")] {
         copy_sample(samples, base, name).view::<Console>().ballot = Some(figures.clone());
     }
+    let values = [("to", "waiting"), ("subject", "A new date"), ("text", "Hello {name}")];
+    for (name, wrong, done) in [
+        ("sent", &[][..], Some("message")),
+        ("limit", &[("to", "entrants-limit")], None),
+        ("unsent", &[("to", "entrants-no-email"), ("text", "placeholder")], None),
+    ] {
+        let stats = BallotStats { forms: form_state(&values, wrong, done), ..figures.clone() };
+        copy_sample(samples, "ballot-dashboard", &format!("ballot-message-{name}")).view::<Console>().ballot =
+            Some(stats);
+    }
+    copy_sample(samples, "tour-review", "ballot-review-risks").review_step().ballot_risks =
+        vec!["beacon_unreachable", "no_email"];
     let planner = copy_sample(samples, "tour-review", "ballot-review").view::<Planner>();
     planner.wrong = [("ballot".to_owned(), PlannerFieldError::Order)].into();
 }

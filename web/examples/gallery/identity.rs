@@ -20,7 +20,7 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     draft publish tour round move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
     ticket-types promo-code promo-code-end other-dates phases entry-days correct-plan export-person code-revoke \
-    notice-attendees invitations credits credits-return credits-dismiss credits-reopen credits-erase credits-delete add-scanner confirm-scanner remove-scanner \
+    notice-attendees message-entrants invitations credits credits-return credits-dismiss credits-reopen credits-erase credits-delete add-scanner confirm-scanner remove-scanner \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \

@@ -132,6 +132,7 @@ fn add_buyer_statuses(samples: &mut Vec<Sample>) {
         ("basket", BuyerStatusKind::Basket { count: 2 }),
         ("paying", BuyerStatusKind::Paying { total: euros(190) }),
         ("ticketed", BuyerStatusKind::Ticketed { count: 2 }),
+        ("invited", BuyerStatusKind::Invited { until: moment(OPENING + 2 * DAY) }),
     ];
     for (index, (name, kind)) in statuses.into_iter().enumerate() {
         let status = Some(BuyerStatus { kind, href: "/tickets".to_owned() });

@@ -613,6 +613,7 @@ fn draws() -> Vec<(&'static str, DrawPage)> {
         ("open", page(DrawState::Open, mine(None, false))),
         ("fixed", page(DrawState::Fixed(entrants(20_000)), mine(None, true))),
         ("drawn", page(DrawState::Drawn(entrants(20_000)), mine(Some(1_377), true))),
+        ("withdrawn", DrawPage { withdrawn: 12, ..page(DrawState::Drawn(entrants(20_000)), None) }),
         ("late", page(DrawState::Drawn(entrants(1)), mine(Some(4_211), false))),
         ("other", DrawPage { randomness: other, opens_at: None, ..page(DrawState::Drawn(entrants(20_000)), None) }),
         ("alone", DrawPage { randomness: Randomness::None, ..page(DrawState::Fixed(entrants(1)), None) }),

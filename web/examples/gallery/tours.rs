@@ -37,6 +37,7 @@ fn tour(next_round: Option<&str>) -> Option<Preserialised<TourView>> {
     Some(Preserialised::new(TourView {
         tour: "tour_3".to_owned(),
         is_round: true,
+        is_ballot: false,
         limit: Some(4),
         dates: vec![date(1, 0), date(2, 5_200), date(3, 11_840)],
         is_sold_out: false,

@@ -8,6 +8,8 @@ use serde::Serialize;
 pub struct DrawPage {
     pub show: Show,
     pub state: DrawState,
+    /// A ballot's entries that were withdrawn, which `state` does not count.
+    pub withdrawn: u64,
     /// The planned opening of the queue.
     pub opens_at: Option<Moment>,
     pub randomness: Randomness,

@@ -208,6 +208,7 @@ pub enum BuyerStatusKind {
     Queued,
     Called,
     Choosing,
+    Invited { until: Moment },
     Waitlisted { position: u64 },
     Offered { until: Moment },
     Basket { count: u32 },

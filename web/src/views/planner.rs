@@ -354,6 +354,8 @@ pub struct ReviewStep {
     /// The end of each date of a draft, if it has a running time.
     pub planned_ends: Vec<Moment>,
     pub readiness: Option<Readiness>,
+    /// The codes of the risks that would stop a ballot.
+    pub ballot_risks: Vec<&'static str>,
 }
 
 /// A price category in the review.

@@ -65,4 +65,6 @@ pub struct BallotStats {
     pub unsent: u64,
     pub undeliverable: u64,
     pub purchases: u64,
+    /// The form that emails the entrants.
+    pub forms: Forms,
 }

@@ -8,6 +8,8 @@ pub struct TourView {
     pub tour: String,
     /// Whether the page is that of a round, and not of a date.
     pub is_round: bool,
+    /// Whether the page's round is a ballot.
+    pub is_ballot: bool,
     pub limit: Option<u32>,
     pub dates: Vec<TourDate>,
     /// Whether no date has a place that is free or could become free.

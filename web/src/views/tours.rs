@@ -18,7 +18,12 @@ pub struct BallotPage {
     pub has_ended: bool,
     pub is_signed_in: bool,
     pub ticket: Option<String>,
+    /// A waiting entrant's place among the `entries`.
     pub place: Option<u64>,
+    pub chances: Option<super::ChancesView>,
+    pub message: Option<super::Message>,
+    /// Whether the visitor withdrew before the draw.
+    pub has_withdrawn: bool,
     pub claim_by: Option<Moment>,
     /// The terms that limit resale, unless they restrict nothing.
     pub pass_terms: Option<PassTermsView>,
@@ -73,7 +78,11 @@ impl Allowance {
 pub enum BallotState {
     NotYet,
     Open,
+    /// Entries have closed, and the draw waits for its randomness.
+    AwaitingDraw,
     Drawn,
+    /// No date is on sale.
+    NoDates,
     Over,
     Entered,
     Waiting,

@@ -56,7 +56,7 @@ ballot-left-next = Gekaufte Tickets bleiben gültig.
 ballot-sign-in = Anmelden und Teilnahme oder Einladung ansehen
 ballot-winners-only = Nur wer in der Verlosung gezogen wurde, kann kaufen.
 ballot-expired = Ihre Einladung ist abgelaufen
-ballot-expired-next = Sie ist an die nächste Person der Ziehung gegangen.
+ballot-expired-next = Für jede Teilnahme gibt es eine Einladung. Sie lässt sich nicht erneuern.
 ballot-not-invited = Die Verlosung ist beendet
 ballot-not-invited-next = Leider konnten wir Ihnen diesmal keine Tickets anbieten.
 ballot-place = Ihr Platz in der Ziehung ist { $place } von { $entries }.
@@ -76,6 +76,16 @@ ballot-verify = Alle können die Ziehung prüfen.
 ballot-verify-see = So geht es
 ballot-withdraw = Teilnahme zurückziehen
 ballot-withdraw-next = Nach dem Teilnahmeschluss können Sie nicht erneut teilnehmen.
+ballot-withdrawn = Sie haben Ihre Teilnahme zurückgezogen.
+ballot-awaiting-draw = Die Teilnahme ist geschlossen
+ballot-awaiting-draw-next = Die Ziehung hat noch nicht stattgefunden. Wer zum Kauf eingeladen wird, bekommt eine E-Mail.
+ballot-no-dates = Kein Termin ist im Verkauf
+ballot-no-dates-next = Es gibt keine Tickets zu kaufen, und niemand kann teilnehmen. Möglicherweise wurden Termine abgesagt, oder ihr Verkauf ist beendet.
+ballot-finish-next = Gekaufte Tickets behalten Sie. Ihre Einladung endet endgültig, und Sie können damit keine weiteren kaufen.
+ballot-draw-withdrawn = { $count ->
+    [one] Eine weitere Teilnahme wurde zurückgezogen. Ihr gezogener Platz wird übersprungen.
+   *[other] { $count } weitere Teilnahmen wurden zurückgezogen. Ihre gezogenen Plätze werden übersprungen.
+}
 turn-until = Wählen Sie Ihre Tickets bis { $when }.
 
 ## Veranstalter
@@ -89,6 +99,20 @@ ballot-unsent = { $count ->
     [one] Eine Einladung wartet auf den Versand. Ihre Frist läuft so lange nicht ab.
    *[other] { $count } Einladungen warten auf den Versand. Ihre Frist läuft so lange nicht ab.
 }
+ballot-uninvited-yet = Noch nicht eingeladen
+ballot-uninvited = Nicht eingeladen
+ballot-write = E-Mail an die Teilnehmenden
+ballot-write-to = Empfänger
+ballot-write-everybody = Alle Teilnehmenden
+ballot-write-waiting = Teilnehmende ohne Einladung
+ballot-write-invited = Teilnehmende mit gültiger Einladung
+ballot-write-hint = Aus { $show } wird der Titel der Veranstaltung, aus { $house } der Name Ihrer Organisation. Wer sich abgemeldet hat, wird übersprungen. Eine E-Mail lässt sich nicht zurückholen.
+ballot-write-send = E-Mail senden
+form-error-entrants-limit = Diese Verlosung hat ihre 20 Nachrichten verschickt. Veröffentlichen Sie stattdessen eine Mitteilung.
+form-error-entrants-no-email = Diese Website kann gerade keine E-Mails senden. Es wurde nichts verschickt.
+plan-ballot-no-draw = Die Ziehung könnte derzeit nicht stattfinden, weil diese Website ihre Quelle für öffentlichen Zufall (drand) nicht erreicht. Sobald jemand teilnimmt, lässt sich das nicht mehr abschalten.
+plan-ballot-private = Ohne öffentlichen Zufall ziehen. Die Teilnehmenden müssen dann dem Betreiber dieser Website vertrauen.
+plan-ballot-no-email = Diese Website sendet keine E-Mails. Niemand könnte eine Adresse bestätigen, und Gezogene bekämen keine Einladung.
 ballot-stop = Nicht mehr auf E-Mails warten
 ballot-stop-next = Wartende Einladungen gelten als unzustellbar, und ihre Frist beginnt zu laufen. Wir verschicken sie trotzdem, falls das rechtzeitig wieder möglich ist.
 ballot-end = Verlosung beenden
@@ -102,7 +126,7 @@ round-times-refused = Nichts wurde geändert. Prüfen Sie die Zeiten: Eine verga
 form-error-ballot-gate = Eine Verlosung braucht bestätigte E-Mail-Adressen, an die sie die Einladungen schickt.
 ballot-draw-at = Teilnahmeschluss und Ziehung ({ $zone })
 ballot-enter-from = Teilnahme möglich ab (optional)
-ballot-ends-at = Verlosung endet (optional)
+ballot-ends-at = Verlosung endet (falls leer, mit Beginn des letzten Termins)
 ballot-hours = Stunden, die Gezogene zum Kauf haben
 ballot-public = Mit öffentlichem Zufall (drand) ziehen, damit Ihnen niemand vertrauen muss
 form-error-ballot-hours = Geben Sie 1 bis 168 Stunden ein.

@@ -607,6 +607,7 @@ privacy-no-orders = Keine Bestellung hat diese Adresse. Bitte prüfen Sie die Sc
 audit-other-dates = Einstellungen auf andere Termine übertragen
 audit-tour = Verkauf mit Runden geändert
 audit-invitations = Warten auf die Einladungen einer Verlosung beendet
+audit-message-entrants = E-Mail an die Teilnehmenden einer Verlosung gesendet
 audit-round = Verkaufsrunde angelegt oder geändert
 audit-phases = Verkaufsphasen geändert
 audit-entry-days = Einlasstage geändert

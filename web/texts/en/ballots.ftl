@@ -56,7 +56,7 @@ ballot-left-next = Any tickets that you bought remain valid.
 ballot-sign-in = Sign in to see your entry or invitation
 ballot-winners-only = Only people who were drawn in the ballot can buy.
 ballot-expired = Your invitation has expired
-ballot-expired-next = It has passed to the next person in the draw.
+ballot-expired-next = Each entry gets one invitation, so it can’t be renewed.
 ballot-not-invited = The ballot has ended
 ballot-not-invited-next = We’re sorry, we couldn’t offer you tickets this time.
 ballot-place = Your place in the draw is { $place } of { $entries }.
@@ -76,6 +76,16 @@ ballot-verify = Anybody can check the draw.
 ballot-verify-see = See how
 ballot-withdraw = Withdraw my entry
 ballot-withdraw-next = Once entries have closed, you can’t enter again.
+ballot-withdrawn = You’ve withdrawn your entry.
+ballot-awaiting-draw = Entries have closed
+ballot-awaiting-draw-next = The draw hasn’t taken place yet. We’ll email entrants who are invited to buy.
+ballot-no-dates = No dates are on sale
+ballot-no-dates-next = There are no tickets to buy, and nobody can enter. Dates may have been cancelled, or their sale may have ended.
+ballot-finish-next = Tickets that you’ve bought stay yours. Your invitation ends for good, so you can’t buy more with it.
+ballot-draw-withdrawn = { $count ->
+    [one] One more entry was withdrawn. It has a drawn position, which is skipped.
+   *[other] { $count } more entries were withdrawn. They have drawn positions, which are skipped.
+}
 turn-until = Choose your tickets by { $when }.
 
 ## Organisers
@@ -89,6 +99,20 @@ ballot-unsent = { $count ->
     [one] One invitation is waiting to be emailed. Its time doesn’t run out meanwhile.
    *[other] { $count } invitations are waiting to be emailed. Their time doesn’t run out meanwhile.
 }
+ballot-uninvited-yet = Not invited yet
+ballot-uninvited = Not invited
+ballot-write = Email the entrants
+ballot-write-to = Recipients
+ballot-write-everybody = All entrants
+ballot-write-waiting = Entrants who haven’t been invited
+ballot-write-invited = Entrants with a valid invitation
+ballot-write-hint = { $show } becomes the event’s title, and { $house } your organisation’s name. People who have unsubscribed are skipped. You can’t take an email back.
+ballot-write-send = Send the email
+form-error-entrants-limit = This ballot has sent its 20 messages. Post an announcement instead.
+form-error-entrants-no-email = This site can’t send emails right now, so nothing was sent.
+plan-ballot-no-draw = The ballot’s draw couldn’t take place now, because this site can’t reach its source of public randomness (drand). Once somebody has entered, you can’t switch that off.
+plan-ballot-private = Draw without public randomness. Entrants then have to trust this site’s operator.
+plan-ballot-no-email = This site isn’t sending emails, so nobody could verify an address to enter, and winners wouldn’t get their invitations.
 ballot-stop = Stop waiting for emails
 ballot-stop-next = Invitations that are waiting count as undeliverable, and their time starts to run out. We still email them if that becomes possible in time.
 ballot-end = End the ballot
@@ -102,7 +126,7 @@ round-times-refused = Nothing was changed. Check the times: one that has passed 
 form-error-ballot-gate = A ballot needs verified email addresses, to which it sends the invitations.
 ballot-draw-at = Entries close for the draw ({ $zone })
 ballot-enter-from = People can enter from (optional)
-ballot-ends-at = Ballot ends (optional)
+ballot-ends-at = Ballot ends (if empty, when the last date starts)
 ballot-hours = Hours that winners have to buy
 ballot-public = Draw with public randomness (drand), so that nobody has to trust you
 form-error-ballot-hours = Enter 1 to 168 hours.

@@ -607,6 +607,7 @@ privacy-no-orders = No order has this address. Please check its spelling.
 audit-other-dates = Applied settings to other dates
 audit-tour = Changed a sale with rounds
 audit-invitations = Stopped waiting for a ballot’s invitations
+audit-message-entrants = Emailed a ballot’s entrants
 audit-round = Added or changed a round
 audit-phases = Changed the sale phases
 audit-entry-days = Changed the entry days

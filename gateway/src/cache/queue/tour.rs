@@ -43,9 +43,17 @@ impl Status {
         self.round()?.ballot
     }
 
-    /// The people in the draw or, before it, those who have entered and not withdrawn.
+    /// The people who have entered a ballot, without those who withdrew before they were invited.
     pub(crate) fn entries(&self) -> u64 {
-        if self.view.entrants > 0 { self.view.entrants } else { self.sale.queue.waiting }
+        self.ballot().map_or(0, |ballot| ballot.invited) + self.sale.queue.waiting
+    }
+
+    /// Whether a winner of this ballot could buy what this status shows: its date, or any date of its round.
+    pub(crate) fn is_sold_by_ballot(&self, round: QueueId) -> bool {
+        let Some(tour) = self.tour() else { return false };
+        let id = self.view.showtime;
+        tour.rounds.iter().any(|it| it.round == round.showtime() && it.ballot.is_some())
+            && tour.dates.iter().any(|date| id.is_round() || date.showtime == id)
     }
 
     /// Whether this round has closed for good. Its winners can still use their turns.

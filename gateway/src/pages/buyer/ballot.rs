@@ -1,6 +1,7 @@
 //! The page of a ballot. It replaces the queue page, because entrants close it and get emails.
 
 use crate::http::problem::Problem;
+use crate::pages::shared::chances::chances_view;
 use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::showtime_context::{QueueContext, path_of, stale_notice};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
@@ -8,7 +9,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{QueueState, TicketState, TicketView};
-use vestibule_web::views::{BallotPage, BallotState, Notice};
+use vestibule_web::views::{BallotPage, BallotState, Message, Notice};
 
 /// Whether the visitor is in a ballot, and not choosing seats or paying.
 pub(super) fn is_shown(context: &QueueContext) -> bool {
@@ -20,6 +21,28 @@ pub(super) fn is_shown(context: &QueueContext) -> bool {
     status.ballot().is_some() && is_on_sale && !is_buying
 }
 
+/// What the page says to a visitor with this entry in a round that is in this state.
+fn state_of(context: &QueueContext, entry: Option<&TicketView>, round: QueueState) -> BallotState {
+    let status = &context.status;
+    let takes_entries = status.view.entrants == 0 && status.view.sale.opens_at.is_none_or(|at| context.now < at);
+    let has_dates = status.tour().is_some_and(|tour| !tour.dates.is_empty());
+    match (entry.map(|entry| entry.state), round) {
+        (Some(TicketState::Closed), _) | (Some(TicketState::Waiting), QueueState::Closed) => BallotState::NotInvited,
+        (None, QueueState::Closed) => BallotState::Over,
+        (Some(TicketState::Expired), _) => BallotState::Expired,
+        (Some(TicketState::Left), _) if context.standing.paid_orders().next().is_none() => BallotState::Left,
+        (Some(TicketState::Left | TicketState::Shopping | TicketState::Done), _) => BallotState::Used,
+        _ if !has_dates => BallotState::NoDates,
+        (Some(TicketState::Prequeue), _) => BallotState::Entered,
+        (Some(TicketState::Waiting), _) => BallotState::Waiting,
+        (Some(TicketState::Called), _) => BallotState::Invited,
+        (None, QueueState::Scheduled) => BallotState::NotYet,
+        (None, QueueState::Prequeue) if takes_entries => BallotState::Open,
+        (None, QueueState::Prequeue) => BallotState::AwaitingDraw,
+        (None, QueueState::Open | QueueState::Paused) => BallotState::Drawn,
+    }
+}
+
 pub(super) async fn render(
     visit: Visit,
     context: &QueueContext,
@@ -29,24 +52,12 @@ pub(super) async fn render(
     let status = &context.status;
     let sale = &status.view.sale;
     let (round, ballot) = status.round().zip(status.ballot()).ok_or_else(|| Problem::internal("not a ballot"))?;
-    let ticket = context.standing.ticket.as_ref();
+    let latest = context.standing.ticket.as_ref().filter(|ticket| ticket.queue.showtime() == round.round);
     // Somebody who withdraws before the draw can enter again.
     let may_return = |ticket: &TicketView| ticket.state == TicketState::Left && ticket.place.is_none();
-    let ticket = ticket.filter(|ticket| ticket.queue.showtime() == round.round && !may_return(ticket));
-    let takes_entries = status.view.entrants == 0 && sale.opens_at.is_none_or(|at| context.now < at);
-    let state = match (ticket.map(|ticket| ticket.state), round.state) {
-        (Some(TicketState::Prequeue), _) => BallotState::Entered,
-        (Some(TicketState::Closed), _) | (Some(TicketState::Waiting), QueueState::Closed) => BallotState::NotInvited,
-        (Some(TicketState::Waiting), _) => BallotState::Waiting,
-        (Some(TicketState::Called), _) => BallotState::Invited,
-        (Some(TicketState::Expired), _) => BallotState::Expired,
-        (Some(TicketState::Left), _) => BallotState::Left,
-        (Some(TicketState::Shopping | TicketState::Done), _) => BallotState::Used,
-        (None, QueueState::Scheduled) => BallotState::NotYet,
-        (None, QueueState::Prequeue) if takes_entries => BallotState::Open,
-        (None, QueueState::Closed) => BallotState::Over,
-        (None, _) => BallotState::Drawn,
-    };
+    let ticket = latest.filter(|ticket| !may_return(ticket));
+    let state = state_of(context, ticket, round.state);
+    let waiting = if state == BallotState::Waiting { ticket } else { None };
     let view = BallotPage {
         show: context.show.clone(),
         pass_terms: terms_of_sale(&context.status),
@@ -61,12 +72,17 @@ pub(super) async fn render(
         has_ended: round.state == QueueState::Closed,
         is_signed_in: visit.signed_in().is_some(),
         ticket: ticket.map(|ticket| ticket.id().to_string()),
-        place: ticket.and_then(|ticket| ticket.place),
+        // A drawn position also counts withdrawn entries.
+        place: waiting.and_then(|it| it.ahead).map(|ahead| (ballot.invited + ahead.max(1)).min(status.entries())),
+        chances: waiting.and_then(|ticket| chances_view(status, ticket)),
+        message: status.view.message.clone().map(|text| Message { text, at: None }),
+        has_withdrawn: latest.is_some_and(may_return),
         claim_by: ticket.and_then(|ticket| ticket.claim_by).map(|at| context.moment(at)),
     };
     let code = refused.as_ref().map_or(StatusCode::OK, Problem::status);
-    // The page itself says that entries have closed.
-    let refusal = refused.filter(|problem| problem.code() != Code::BallotDrawn).as_ref().and_then(error_notice);
+    // The page itself says why it takes no entries.
+    let is_explained = |problem: &Problem| matches!(problem.code(), Code::BallotDrawn | Code::BallotWithoutDates);
+    let refusal = refused.filter(|problem| !is_explained(problem)).as_ref().and_then(error_notice);
     let notice = notice.or(refusal).or(stale_notice(status, context.now, context.show.starts_at.zone.as_deref()));
     visit.render(code, view, FrameSettings { notice, ..FrameSettings::default() }).await
 }

@@ -6,8 +6,9 @@ use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, BuyerStage, BuyerState, quantity};
 use futures::FutureExt;
+use std::collections::BTreeMap;
 use std::time::Duration;
-use vestibule_engine::{OrderId, ShowtimeId};
+use vestibule_engine::{OrderId, ShowtimeId, TourId};
 use vestibule_web::views::{Bought, BuyerStatus, BuyerStatusKind};
 
 /// After this timeout a page omits the status.
@@ -27,6 +28,10 @@ pub(super) fn status_view(
         BuyerStage::Basket(hold) => (BuyerStatusKind::Basket { count: quantity(&hold.places) }, path_of(hold.showtime)),
         BuyerStage::Paying(order) => {
             (BuyerStatusKind::Paying { total: money(order.total) }, format!("/orders/{}", order.order))
+        }
+        BuyerStage::Invited(ticket) => {
+            let until = moment(ticket.claim_by.or(ticket.session_expires_at)?, zone);
+            (BuyerStatusKind::Invited { until }, path_of(ticket.queue.showtime()))
         }
         BuyerStage::Choosing(_) => (BuyerStatusKind::Choosing, path_of(id)),
         BuyerStage::Called(_) => (BuyerStatusKind::Called, path_of(id)),
@@ -87,4 +92,27 @@ pub(super) async fn load_status(
         status_view(&buyer, id, status, zone)
     };
     tokio::time::timeout(TIMEOUT, read.boxed()).await.ok()?
+}
+
+/// The visitor's invitations to the ballots of one page. An entrant signs in on any device, so no cookie names their ballot.
+#[derive(Default)]
+pub(super) struct Invitations(BTreeMap<TourId, Option<BuyerStatus>>);
+
+impl Invitations {
+    /// The invitation with which the visitor can buy the date of this status. It is read once for each tour.
+    pub(super) async fn load(&mut self, visit: &Visit, status: &Status, zone: Option<&str>) -> Option<BuyerStatus> {
+        visit.signed_in()?;
+        let tour = status.tour()?;
+        let mut inviting = tour.rounds.iter().filter(|it| it.ballot.is_some_and(|ballot| ballot.invited > 0));
+        if !inviting.any(|it| status.is_sold_by_ballot(it.round.own_queue())) {
+            return None;
+        }
+        if let Some(known) = self.0.get(&tour.tour) {
+            return known.clone();
+        }
+        let own = load_status(visit, status, zone, Freshness::Cached).await;
+        let invitation = own.filter(|own| matches!(own.kind, BuyerStatusKind::Invited { .. }));
+        self.0.insert(tour.tour, invitation.clone());
+        invitation
+    }
 }

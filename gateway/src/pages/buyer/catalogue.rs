@@ -1,6 +1,6 @@
 //! The list of events, and the page of one event with its showtimes.
 
-use super::buyer_status::{Freshness, load_status};
+use super::buyer_status::{Freshness, Invitations, load_status};
 use super::saved_links::SavedLinks;
 use crate::cache::{CachedEvent, DateOptions, Status};
 use crate::http::extract::{Id, Query};
@@ -232,6 +232,7 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
     });
     let mut directions = VenueAccess::default();
     let waitlists = SavedLinks::read(&visit, &headers).waitlists();
+    let mut invitations = Invitations::default();
     for &record in page.items {
         let Some((mut row, status)) = row(&app, &cached_event, record).await else { continue };
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
@@ -248,6 +249,8 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
         {
             let zone = cached_event.zone(record.venue);
             row.buyer_status = load_status(&visit, status, zone, Freshness::Cached).await;
+        } else if let Some(status) = &status {
+            row.buyer_status = invitations.load(&visit, status, cached_event.zone(record.venue)).await;
         }
         let is_selling = matches!(row.state, ShowtimeState::Open | ShowtimeState::Soon { .. } | ShowtimeState::Paused);
         if is_selling && status.as_ref().is_some_and(|status| status.stale_age().is_none()) {

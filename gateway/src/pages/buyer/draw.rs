@@ -19,7 +19,8 @@ use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, R
 pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let queue = app.ctx.cache.queue(id.own_queue()).await?;
-    let is_drawn = queue.status().await?.view.method() == Method::Draw;
+    let status = queue.status().await?;
+    let is_drawn = status.view.method() == Method::Draw;
     let draw = app.queue.get_draw(&queue).await?;
     if !is_drawn && draw.lots_until.is_none() {
         return Err(Problem::new(Code::NoDraw, "this queue has no draw"));
@@ -29,11 +30,14 @@ pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
     let show = visit.add_queue(&queue, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
     let at = |at| moment(at, zone.as_deref());
+    let entries = draw.entrants.map_or(0, |entrants| entrants.count);
+    let withdrawn = if status.ballot().is_some() { entries.saturating_sub(status.entries()) } else { 0 };
     let view = DrawPage {
         closed_at: draw.times.closed_at.map(at),
         moved: draw.times.moved.filter(|_| is_drawn).map(|moved| MovedDraw { from: at(moved.from), at: at(moved.at) }),
         lots: !is_drawn,
-        state: state(&draw),
+        state: state(&draw, withdrawn),
+        withdrawn,
         opens_at: draw.lots_until.or(draw.opens_at).map(|at| moment(at, zone.as_deref())),
         randomness: match &draw.plan {
             None => Randomness::None,
@@ -61,8 +65,8 @@ async fn ticket_of(visit: &Visit, queue: &Queue) -> Result<Option<TicketView>, P
     Ok(ticket.filter(|ticket| ticket.queue == status.queue()))
 }
 
-fn state(draw: &PublicDraw) -> DrawState {
+fn state(draw: &PublicDraw, withdrawn: u64) -> DrawState {
     let Some(entrants) = &draw.entrants else { return DrawState::Open };
-    let entrants = Entrants { count: entrants.count, fingerprint: hex(&entrants.merkle_root) };
+    let entrants = Entrants { count: entrants.count - withdrawn, fingerprint: hex(&entrants.merkle_root) };
     if draw.bundle.is_some() { DrawState::Drawn(entrants) } else { DrawState::Fixed(entrants) }
 }

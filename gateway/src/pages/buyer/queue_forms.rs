@@ -74,8 +74,10 @@ pub(crate) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> R
     let app = visit.app.clone();
     let caller = visit.require_caller()?;
     let ticket = parse_ticket_id(id, &form)?;
+    // A ballot's page says what happened in its own words.
+    let confirmation = if form.has("ballot") { None } else { Some(Confirmation::Left) };
     match with_retry(|| app.queue.leave_queue(caller, ticket, &form.key)).await {
-        Ok(done) => visit.redirect(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Left)),
+        Ok(done) => visit.redirect(&path_of(id), Some((id.group(), done.index)), confirmation),
         Err(problem) => render_form_error(id, visit, &Query::default(), FormRefusal { problem, form: &form }).await,
     }
 }

@@ -10,12 +10,12 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::BallotStatus;
 use vestibule_engine::{ShowtimeId, TourId};
-use vestibule_web::views::BallotStats;
+use vestibule_web::views::{BallotStats, Forms};
 
 /// `None` unless the queue of this status is a ballot.
-pub(super) fn figures(status: &Status) -> Option<BallotStats> {
+pub(super) fn figures(status: &Status, forms: Forms) -> Option<BallotStats> {
     let BallotStatus { invited, unsent, undeliverable, purchases, .. } = status.ballot()?;
-    Some(BallotStats { entries: status.entries(), invited, unsent, undeliverable, purchases })
+    Some(BallotStats { entries: status.entries(), invited, unsent, undeliverable, purchases, forms })
 }
 
 /// `POST /organiser/tours/{tour}/rounds/{showtime}/stop-waiting`

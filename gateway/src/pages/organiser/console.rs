@@ -29,7 +29,7 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Method, Patch, QueueState, SettingValue, ShowtimeId, ShowtimeSettings, ShowtimeView, Timestamp,
 };
-use vestibule_web::views::{Console, QueueAction, Undo};
+use vestibule_web::views::{Console, Forms, QueueAction, Undo};
 
 /// The value of `?did=` after a sale was published.
 pub(super) const PUBLISHED: &str = "publish";
@@ -45,6 +45,8 @@ struct Extras<'a> {
     is_message_rejected: bool,
     /// A form that was not saved.
     form: Option<&'a Form>,
+    /// The form that emails a ballot's entrants.
+    entrant_message: Forms,
 }
 
 impl<'a> Extras<'a> {
@@ -98,20 +100,38 @@ pub(crate) async fn show_live(
     let is_new = query.text("did") == Some(PUBLISHED);
     let is_beacon_rejected = query.text("wrong") == Some("beacon");
     let is_picture_lost = query.text("wrong") == Some("picture");
+    let entrant_message = Forms { done: query.text("done").map(str::to_owned), ..Forms::default() };
     render_page(
         id,
         caller,
         visit,
-        Extras { undo: undo(&query), is_new, is_beacon_rejected, is_picture_lost, ..Extras::default() },
+        Extras {
+            undo: undo(&query),
+            is_new,
+            is_beacon_rejected,
+            is_picture_lost,
+            entrant_message,
+            ..Extras::default()
+        },
     )
     .await
+}
+
+/// Shows the dashboard again with a message to entrants that was not sent.
+pub(super) async fn render_unsent_message(
+    id: ShowtimeId,
+    caller: Caller,
+    visit: Visit,
+    entrant_message: Forms,
+) -> Result<Response, Problem> {
+    render_page(id, caller, visit, Extras { entrant_message, ..Extras::default() }).await
 }
 
 async fn render_page(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
-    Extras { undo, is_new, is_beacon_rejected, is_picture_lost, refused, is_message_rejected, form }: Extras<'_>,
+    Extras { undo, is_new, is_beacon_rejected, is_picture_lost, refused, is_message_rejected, form, entrant_message }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
@@ -160,6 +180,7 @@ async fn render_page(
     let late = app.notifications.are_turn_messages_late(id.group(), status.view.sale.admission.claim_ttl).await;
     // If this fails, only the areas are missing.
     let areas = app.inventory.list_areas(caller, id).await.unwrap_or_default();
+    let usual_code = if entrant_message.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = Console {
         show: show.clone(),
         // In the first second after the opening, slightly more are admitted than the rate allows for a minute.
@@ -173,7 +194,7 @@ async fn render_page(
         undo,
         is_new,
         tour_dates,
-        ballot: super::ballot::figures(&status),
+        ballot: super::ballot::figures(&status, entrant_message),
         is_beacon_rejected,
         is_picture_lost,
         admission_input: Some([rate, inside]),
@@ -187,7 +208,7 @@ async fn render_page(
     };
     visit.frame.room = queue.room().map(|room| room.to_string());
     visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
+    let status = refused.as_ref().map_or(usual_code, Problem::status);
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(queue.organisation()).await,
         notice: if is_message_rejected { None } else { refused.as_ref().and_then(error_notice) },

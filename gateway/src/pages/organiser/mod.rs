@@ -25,6 +25,7 @@ pub(super) mod change;
 pub(super) mod console;
 pub(super) mod counter;
 pub(super) mod demand;
+pub(super) mod entrant_messages;
 pub(super) mod entry_days;
 mod fields;
 pub(super) mod finance;

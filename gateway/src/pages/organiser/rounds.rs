@@ -197,7 +197,6 @@ async fn try_add_round(app: &AppState, caller: Caller, tour: TourId, form: &Form
     with_retry(|| app.tours.add_round(caller, tour, &form.key, &round)).await.map(drop).map_err(Rejection::Refused)
 }
 
-/// Without an end, a ballot ends when the last date starts, so that its entrants are told.
 async fn try_add_ballot(app: &AppState, caller: Caller, tour: TourId, form: &Form) -> Result<(), Rejection> {
     let status = with_retry(|| app.tours.get_own_tour(caller, tour)).await.map_err(Rejection::Refused)?;
     let zone = VenueTimeZone::of(tour_zone(&status));
@@ -209,9 +208,6 @@ async fn try_add_ballot(app: &AppState, caller: Caller, tour: TourId, form: &For
     let mut change = read_times(&mut reader, "ballot", &zone, &Sale::default(), app.ctx.clock.now());
     let turn = read_turn(&mut reader, "ballot").unwrap_or(BALLOT_TURN_DEFAULT);
     reader.finish(()).map_err(Rejection::Fields)?;
-    let last_start = status.tour_dates().last().map(|(date, _)| date.starts_at);
-    let default_end = last_start.filter(|at| Some(*at) > change.settings.opens_at.flatten());
-    change.settings.closes_at = Some(change.settings.closes_at.flatten().or(default_end));
     if !form.has("public-ballot") {
         change.beacon_round = Some(None);
     }

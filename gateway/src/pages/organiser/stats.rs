@@ -40,8 +40,7 @@ pub(super) async fn sale_stats(
     };
     let admission = &view.sale.admission;
     let line = matches!(view.sale.method, Method::Draw | Method::Fifo).then(|| QueueStatsView {
-        // Tickets that were given up before their turn may still be counted as waiting.
-        waiting: view.joined.saturating_sub(view.cursor.max(report.queue.left)),
+        waiting: status.sale.queue.waiting,
         left: report.queue.left,
         rate_max: admission.rate_per_minute,
         inside: view.active,

@@ -93,6 +93,6 @@ async fn load_queue_status(
             Some(Turn::Inside { show, holds: false, left: left(ticket.session_expires_at) })
         }
         BuyerStage::Missed => Some(Turn::Missed { show }),
-        BuyerStage::Waitlisted(_) | BuyerStage::Ticketed | BuyerStage::Outside => None,
+        BuyerStage::Invited(_) | BuyerStage::Waitlisted(_) | BuyerStage::Ticketed | BuyerStage::Outside => None,
     })
 }

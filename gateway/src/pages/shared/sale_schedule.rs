@@ -85,7 +85,7 @@ pub(crate) async fn sale_schedule(
         schedule.needs_code = first_round.is_some_and(|round| round.gate.admits == SaleAudience::Invited);
         if let Some(ballot) = first_round.filter(|round| round.ballot.is_some()) {
             schedule.is_ballot = true;
-            schedule.entries_close_at = ballot.opens_at.filter(|_| is_ahead(ballot)).map(local);
+            schedule.entries_close_at = ballot.opens_at.filter(|at| is_ahead(ballot) && now < *at).map(local);
         }
     }
     (schedule != SaleSchedule::default()).then_some(schedule)

@@ -73,6 +73,7 @@ fn build_tour_view(status: &Status) -> Option<Preserialised<TourView>> {
     Some(Preserialised::new(TourView {
         tour: tour.tour.to_string(),
         is_round: status.view.showtime.is_round(),
+        is_ballot: status.ballot().is_some(),
         limit: tour.limit.seats_max,
         is_sold_out: !dates.is_empty() && dates.iter().all(|date| date.is_sold_out),
         dates,

@@ -11,8 +11,9 @@ use std::time::Duration;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GetAddressOrders, GetErasures, GetTeam, GetUnforgotten,
-    GroupId, IdentityCommand, MemberRole, Millis, OrganisationId, Outcome, ShowtimeId, StaffCommand, Timestamp, UserId,
+    AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GetAddressOrders, GetErasures, GetTeam, GetTraces,
+    GetUnforgotten, GroupId, IdentityCommand, MemberRole, Millis, OrganisationId, Outcome, ShowtimeId, StaffCommand,
+    Timestamp, UserId,
 };
 
 /// The delay after a show starts until its invitation codes and gate records are erased. If the organisation has a
@@ -132,7 +133,9 @@ impl AccountService {
     ) -> Result<ErasureProgress, ServiceError> {
         let progress = match erasure {
             Erasure::Account(user) => {
-                ErasureProgress { count: self.erase_account(user).await?, is_complete: true, is_delayed: false }
+                let count = self.erase_account(user).await?;
+                let is_complete = self.withdraw_ballot_entries(user).await?;
+                ErasureProgress { count, is_complete, is_delayed: !is_complete }
             }
             Erasure::Orders(organisation, address) => self.erase_orders(organisation, address, at).await?,
         };
@@ -163,6 +166,19 @@ impl AccountService {
                 .or_else(|error| if is_refusal(&error, Denial::LastAdmin) { Ok(()) } else { Err(error) })?;
         }
         Ok(account.iter().count() as u64)
+    }
+
+    /// Returns whether every shard did it. One that is unavailable must not keep an account from closing.
+    async fn withdraw_ballot_entries(&self, user: UserId) -> Result<bool, ServiceError> {
+        let ShardResponses { answers, mut is_complete } =
+            self.sessions.query_identity_shards(GetTraces(user), Consistency::Linearizable).await?;
+        for (group, showtimes) in answers {
+            if showtimes.iter().any(|id| id.tour().is_some()) {
+                let withdrawn = self.sessions.send_identity_command(group, IdentityCommand::WithdrawEntries(user));
+                is_complete &= withdrawn.await.is_ok();
+            }
+        }
+        Ok(is_complete)
     }
 
     async fn erase_orders(

@@ -2,6 +2,7 @@
 
 pub(super) mod dead_letters;
 pub(super) mod emails;
+pub(super) mod entrants;
 mod outbox;
 mod service;
 mod test_email_quota;

@@ -13,6 +13,8 @@ pub(crate) enum BuyerStage<'a> {
     Basket(&'a HoldView),
     /// An order awaits its payment.
     Paying(&'a OrderView),
+    /// The buyer has a ballot's valid invitation.
+    Invited(&'a TicketView),
     /// The buyer is admitted, and has chosen nothing.
     Choosing(&'a TicketView),
     Called(&'a TicketView),
@@ -31,8 +33,8 @@ pub(crate) fn is_in_queue(ticket: &TicketView) -> bool {
 }
 
 impl BuyerState {
-    /// Where the buyer stands. A place in a closed queue does not count, nor does one in a ballot, which has its own
-    /// page and informs its entrants by email.
+    /// Where the buyer stands. A place in a closed queue does not count, nor does an uninvited entry in a ballot,
+    /// which has its own page and informs its entrants by email.
     pub(crate) fn stage(&self, status: &Status) -> BuyerStage<'_> {
         if let Some((_, hold)) = self.offer() {
             return BuyerStage::Offered(hold);
@@ -54,6 +56,12 @@ impl BuyerState {
             && (turn.is_none() || is_of_ticket(order))
         {
             return BuyerStage::Paying(order);
+        }
+        if let Some(ticket) = &self.ticket
+            && matches!(ticket.state, TicketState::Called | TicketState::Shopping)
+            && status.is_sold_by_ballot(ticket.queue)
+        {
+            return BuyerStage::Invited(ticket);
         }
         if let Some(turn) = turn {
             return turn;

@@ -32,6 +32,8 @@ use vestibule_notifications::site_settings::{self, MAIL_PER_DAY, MAIL_PER_MINUTE
 
 /// How long the result of asking drand for a recent round stands.
 const PROBE_TTL: Duration = Duration::from_secs(60);
+/// How long the review of a draft waits for drand, which it may not need.
+const PROBE_WAIT_MAX: Duration = Duration::from_secs(2);
 /// The probe asks for the round of this long ago, which every server has.
 const PROBE_AGE: Millis = Millis::from_secs(300);
 /// A draw is overdue this long after its beacon round was published.
@@ -165,6 +167,21 @@ impl ReadinessService {
         Ok(warnings)
     }
 
+    /// The codes of the risks that would stop a ballot for this draft. Its draw cannot be changed after the first entry.
+    pub(crate) async fn check_new_ballot(&self, draft: &Draft) -> Vec<&'static str> {
+        let mut risks = Vec::new();
+        let plan = crate::drand::default_round();
+        let probe = tokio::time::timeout(PROBE_WAIT_MAX, self.is_drand_unreachable(&plan.source));
+        if probe.await.unwrap_or(true) {
+            risks.push(Risk::BeaconUnreachable.code());
+        }
+        // If this fails, so does the draft's own check, which says so.
+        if self.site_facts(draft.organisation, draft.id.group()).await.is_ok_and(|site| !site.sends_email) {
+            risks.push(Risk::NoEmail.code());
+        }
+        risks
+    }
+
     pub(super) async fn site_facts(
         &self,
         organisation: OrganisationId,
@@ -258,7 +275,12 @@ impl ReadinessService {
     /// Another source than drand is entered by hand, so nothing has to reach it.
     async fn is_beacon_unreachable(&self, sale: &Sale) -> bool {
         let plan = sale.beacon.as_ref().filter(|_| sale.method == Method::Draw);
-        let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return false };
+        let Some(plan) = plan else { return false };
+        self.is_drand_unreachable(&plan.source).await
+    }
+
+    async fn is_drand_unreachable(&self, source: &str) -> bool {
+        let Some(chain) = Chain::of(source) else { return false };
         let Some(sources) = self.drand.get() else { return true };
         let known = self.probes.lock().get(chain.name).copied();
         if let Some((_, has_answered)) = known.filter(|(at, _)| at.elapsed() < PROBE_TTL) {

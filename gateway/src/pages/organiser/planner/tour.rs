@@ -23,6 +23,12 @@ async fn joinable_tour(context: &PlannerContext) -> Result<Option<TourId>, Probl
 pub(super) async fn add_choices(context: &PlannerContext, review: &mut ReviewStep) -> Result<(), Problem> {
     review.joinable_tour = joinable_tour(context).await?.map(|tour| tour.to_string());
     review.has_rounds = can_have_rounds(context);
+    if let Some(draft) = &context.draft
+        && review.has_rounds
+        && review.joinable_tour.is_none()
+    {
+        review.ballot_risks = Box::pin(context.app.readiness.check_new_ballot(draft)).await;
+    }
     review.asks_picture = context.draft.as_ref().is_some_and(|draft| draft.event.is_none());
     Ok(())
 }
@@ -52,7 +58,7 @@ pub(super) async fn parse_choice(
     let mut first = open_round(String::new(), sale);
     if form.has("ballot") {
         match first.sale.opens_at.filter(|at| *at > context.now && !form.has("presale")) {
-            Some(draw_at) => first = ballot(context, words.word("ballot"), draw_at)?,
+            Some(draw_at) => first = ballot(form, words.word("ballot"), draw_at)?,
             None => drop(errors.insert("ballot".to_owned(), PlannerFieldError::Order)),
         }
     } else if form.has("presale") {
@@ -66,11 +72,11 @@ fn open_round(name: String, sale: Sale) -> RoundPlan {
     RoundPlan { name, sale, gate: Gate::default(), ballot_turn: None }
 }
 
-/// People can enter at once. The ballot ends when the last date starts, so that its entrants are told.
-fn ballot(context: &PlannerContext, name: String, draw_at: Timestamp) -> Result<RoundPlan, Problem> {
-    let closes_at = context.outline.dates.iter().max().copied().filter(|at| *at > draw_at);
-    let settings = SalePatch { opens_at: Some(Some(draw_at)), closes_at: Some(closes_at), ..SalePatch::default() };
-    Ok(RoundPlan::ballot(name, SaleChange { settings, ..SaleChange::default() }, BALLOT_TURN_DEFAULT)?)
+/// People can enter at once.
+fn ballot(form: &Form, name: String, draw_at: Timestamp) -> Result<RoundPlan, Problem> {
+    let settings = SalePatch { opens_at: Some(Some(draw_at)), ..SalePatch::default() };
+    let beacon_round = form.has("private-draw").then_some(None);
+    Ok(RoundPlan::ballot(name, SaleChange { settings, beacon_round, ..SaleChange::default() }, BALLOT_TURN_DEFAULT)?)
 }
 
 /// The general sale has the draft's pace, and always a draw. Buyers can join it as long before its opening as the presale.

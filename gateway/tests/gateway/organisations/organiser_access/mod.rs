@@ -234,6 +234,9 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
         ("PATCH", "/tours/{tour}") | ("POST", "/tours/{tour}/rounds") => json!({}),
         ("PATCH", "/tours/{tour}/rounds/{showtime}") => json!({"name": "Presale"}),
         ("PATCH", "/tours/{tour}/rounds/{showtime}/ballot" | "/showtimes/{showtime}/pass-terms") => json!({}),
+        ("POST", "/tours/{tour}/rounds/{showtime}/ballot/messages") => {
+            json!({"to": "waiting", "subject": "News", "text": "News"})
+        }
         ("POST", "/tours/{tour}/showtimes") => json!({
             "eventId": event, "venueId": venue, "startsAt": "2026-12-28T19:30:00Z",
             "prices": {"Stalls": support::eur(100), "Circle": support::eur(100)},
