@@ -8,9 +8,11 @@ use crate::http::problem::Problem;
 use crate::pages::shared::about::picture;
 use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::about::{event_facts, venue_directions};
+use crate::pages::shared::chances::supply_view;
 use crate::pages::shared::pager::Pager;
 use crate::pages::shared::sale_schedule::sale_schedule;
 use crate::pages::shared::showtime_context::stale_notice;
+use crate::pages::shared::tour::later_round;
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::AppState;
@@ -297,8 +299,16 @@ async fn row(
                 opens_at: status.view.sale.opens_at.map(|at| moment(at, cached_event.zone(record.venue))),
             },
             _ if status.sale.supply.is_sold_out() => ShowtimeState::SoldOut,
-            // Held seats that are released go to the waitlist.
-            _ if status.view.sale.waitlist && status.sale.supply.shortage == Some(Shortage::InBaskets) => {
+            _ if let Some(round) = later_round(status)
+                && status.sale.supply.shortage == Some(Shortage::CapReached) =>
+            {
+                ShowtimeState::Soon { opens_at: round.opens_at.map(|at| moment(at, cached_event.zone(record.venue))) }
+            }
+            // Held seats that are released go to the waitlist, which opens with the last round.
+            _ if status.view.sale.waitlist
+                && status.sale.supply.shortage == Some(Shortage::InBaskets)
+                && later_round(status).is_none() =>
+            {
                 ShowtimeState::SoldOut
             }
             QueueState::Paused => ShowtimeState::Paused,
@@ -313,6 +323,7 @@ async fn row(
             None => price_range(&showtime.terms().prices),
         },
         left: status.as_ref().map(|status| status.sale.supply.open),
+        supply: status.as_ref().map(supply_view).unwrap_or_default(),
         ..ShowtimeRow::default()
     };
     Some((row, status))

@@ -75,7 +75,7 @@ async fn reserved_wheelchair_spaces_are_not_counted_as_available() {
         .await;
     world.advance(5 * SECOND).await;
     let parts = ["Only wheelchair spaces and companion seats are left", "/waitlist?wheelchair=1"];
-    bob.open(&path).await.expect(200, "returns");
+    assert!(bob.open(&path).await.expect(200, "waiting").contains("<span data-full>Waiting for more tickets"));
     assert_contains_all(notice(&bob, "onlyAccessible"), &parts);
     assert_contains_all(&Browser::new(&world).open(&event).await.html, &[parts[0], parts[1], "Sold out"]);
 }
