@@ -51,7 +51,7 @@ codes! {
     401 TokenRequired "token_required" "This call needs a token.";
     401 TokenExpired "token_expired" "The token has expired.";
     401 InvalidToken "invalid_token" "The token was not issued by this cluster.";
-    403 NotAdmitted "not_admitted" "Holding seats requires a queue ticket that was called and claimed.";
+    403 NotAdmitted "not_admitted" "Holding seats requires a queue ticket that was called and claimed. Requesting a wheelchair space requires any queue ticket.";
     403 WrongToken "wrong_token" "The token is scoped to a queue ticket or to another showtime.";
     403 WrongRole "wrong_role" "The token does not have the required role.";
     403 WrongOrganisation "wrong_organisation" "The resource belongs to another organisation.";

@@ -20,6 +20,9 @@ pub struct WaitlistInput {
     /// Accepts only adjacent seats.
     #[serde(default)]
     pub together: bool,
+    /// Asks for one wheelchair space. `quantity` counts it and the adjacent seats for companions.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub wheelchair: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 254)]
     pub email: Option<String>,
@@ -51,12 +54,19 @@ pub struct WaitlistEntryBody {
     pub entry_id: EntryId,
     pub showtime_id: ShowtimeId,
     pub state: WaitlistEntryState,
-    /// The position among the waiting entries, from 1. Seats go to the first entry that they satisfy, so a later entry
-    /// can be served sooner. `null` once seats are offered.
+    /// The position among the entries that wait for the same kind of seat, from 1. Seats go to the first entry that they
+    /// satisfy, so a later entry can be served sooner. In a tour, a new entry with a better place goes ahead.
+    /// `null` once seats are offered, and for a wheelchair request until the tour's last round has opened.
     pub position: Option<u64>,
     pub quantity: u32,
     pub category: Option<String>,
     pub together: bool,
+    /// Whether the entry asks for a wheelchair space.
+    #[serde(default)]
+    pub wheelchair: bool,
+    /// Whether the entry is skipped until its buyer has decided on another offer, a basket or an unpaid order.
+    #[serde(default)]
+    pub skipped: bool,
     /// The hold with the offered seats. Order it to accept the offer.
     pub hold_id: Option<HoldId>,
     /// When the offer passes to the next entry.
@@ -95,7 +105,10 @@ pub struct WaitlistBody {
     pub waiting: u64,
     /// The number of entries that have an offer.
     pub offered: u64,
-    /// The waiting entries, grouped by request.
+    /// The number of waiting entries that ask for a wheelchair space.
+    #[serde(default)]
+    pub wheelchair_requests: u64,
+    /// The other waiting entries, grouped by request.
     pub demand: Vec<WaitlistDemandBody>,
 }
 

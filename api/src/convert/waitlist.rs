@@ -2,24 +2,28 @@
 
 use crate::bodies::waitlist::{WaitlistBody, WaitlistDemandBody, WaitlistEntryBody, WaitlistEntryState};
 use crate::time::Time;
-use vestibule_engine::{CategoryId, SeatMap, WaitlistDemand, WaitlistEntry, WaitlistStatus, WaitlistTerms};
+use vestibule_engine::{
+    CategoryId, SeatMap, WaitlistChoices, WaitlistDemand, WaitlistEntry, WaitlistRank, WaitlistStatus, WaitlistTerms,
+};
 
 fn category_name(category: Option<CategoryId>, map: &SeatMap) -> Option<String> {
     Some(map.categories.get(usize::from(category?.0))?.name.clone())
 }
 
 impl WaitlistEntryBody {
-    pub fn new(entry: &WaitlistEntry, map: &SeatMap) -> Self {
+    pub fn new(entry: &WaitlistEntry, rank: WaitlistRank, map: &SeatMap) -> Self {
         let view = &entry.view;
         let contact = entry.contact.as_ref();
         Self {
             entry_id: view.entry.into(),
             showtime_id: view.showtime.into(),
             state: if view.hold.is_some() { WaitlistEntryState::Offered } else { WaitlistEntryState::Waiting },
-            position: view.ahead.map(|ahead| ahead + 1),
+            position: if rank.awaits_draw { None } else { view.ahead.map(|ahead| ahead + 1) },
             quantity: view.quantity,
             category: category_name(view.category, map),
             together: view.together,
+            wheelchair: rank.is_wheelchair,
+            skipped: rank.is_skipped,
             hold_id: view.hold.map(Into::into),
             offer_expires_at: entry.offer_expires_at.map(Time::from),
             email: contact.and_then(|contact| contact.email.clone()),
@@ -31,7 +35,13 @@ impl WaitlistEntryBody {
 
 impl WaitlistBody {
     /// `terms` are the settings in force, which are the defaults if `status` has none.
-    pub fn new(enabled: bool, terms: WaitlistTerms, status: &WaitlistStatus, map: &SeatMap) -> Self {
+    pub fn new(
+        enabled: bool,
+        terms: WaitlistTerms,
+        status: &WaitlistStatus,
+        choices: &WaitlistChoices,
+        map: &SeatMap,
+    ) -> Self {
         let demand = |demand: &WaitlistDemand| WaitlistDemandBody {
             category: category_name(demand.category, map),
             quantity: demand.quantity,
@@ -45,6 +55,7 @@ impl WaitlistBody {
             open_early: terms.is_open,
             waiting: status.waiting,
             offered: status.offered,
+            wheelchair_requests: choices.wheelchair_requests,
             demand: status.demand.iter().map(demand).collect(),
         }
     }

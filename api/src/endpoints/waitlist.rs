@@ -18,7 +18,11 @@ endpoints!(
     ///
     /// A buyer, and an email address, has one entry per showtime. Repeating the same request keeps the position and
     /// replaces the contact details. While people wait in the queue, the waitlist opens only once the showtime has sold
-    /// out. A request that available seats satisfy is refused.
+    /// out. A request that available seats satisfy is refused. In a tour, entries rank by their buyers' unused places in the
+    /// last round, and all others behind them by arrival.
+    ///
+    /// A request with `wheelchair` needs no sell-out, but a place in the queue, or in a tour's last round. It is served
+    /// whenever that queue has no other seats left.
     pub static JOIN_WAITLIST: Endpoint<ShowtimeId, WaitlistInput, WaitlistEntryBody> =
         Endpoint::post("/api/v1/showtimes/{showtime}/waitlist")
             .for_owner()
@@ -33,6 +37,8 @@ endpoints!(
                 Code::AlreadyExists,
                 Code::HasPlace,
                 Code::BuyerLimit,
+                Code::AddressLimit,
+                Code::NotAdmitted,
                 Code::SaleRejects,
                 Code::WrongQueueState,
                 Code::ShowtimeCanceled,

@@ -77,7 +77,7 @@ pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -
 }
 
 pub(super) fn records_body(records: &PersonalRecords) -> AddressRecordsBody {
-    let entries = records.entries.iter().map(|(entry, showtime)| WaitlistEntryBody::new(entry, &showtime.layout.map));
+    let entries = records.entries.iter().map(|it| WaitlistEntryBody::new(&it.entry, it.rank, &it.showtime.layout.map));
     AddressRecordsBody {
         waitlist_entries: entries.collect(),
         received_transfers: records.transfers.iter().map(|(transfer, _)| transfer.into()).collect(),

@@ -25,7 +25,7 @@ pub(super) async fn join(
     let quantity = input.quantity;
     let category = input.category.as_deref();
     let together = input.together;
-    let request = WaitlistRequest { quantity, category, together, contact, language };
+    let request = WaitlistRequest { quantity, category, together, is_wheelchair: input.wheelchair, contact, language };
     let written = app.queue.join_waitlist(caller, id, &key, request).await?;
     let found = app.queue.get_waitlist_entry(caller, id, written.value).await?;
     Ok(replayed(json(StatusCode::CREATED, &entry_body(&found))?, written.replayed))
@@ -77,9 +77,15 @@ pub(super) async fn change(
 }
 
 fn entry_body(found: &EntryWithShowtime) -> WaitlistEntryBody {
-    WaitlistEntryBody::new(&found.entry, &found.showtime.layout.map)
+    WaitlistEntryBody::new(&found.entry, found.rank, &found.showtime.layout.map)
 }
 
 fn waitlist_body(waitlist: &WaitlistOverview) -> WaitlistBody {
-    WaitlistBody::new(waitlist.settings.waitlist, waitlist.terms(), &waitlist.status, &waitlist.showtime.layout.map)
+    WaitlistBody::new(
+        waitlist.settings.waitlist,
+        waitlist.terms(),
+        &waitlist.status,
+        &waitlist.choices,
+        &waitlist.showtime.layout.map,
+    )
 }

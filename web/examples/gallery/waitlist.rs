@@ -4,7 +4,7 @@ use super::sample::{AnyPage, add_variant};
 use super::{OPENING, Sample, moment, prices, show};
 use vestibule_web::views::{
     AddressRecord, CategoryDemand, Checkout, EventPage, Forms, Notice, QueuePage, Seats, ShowtimeState, Topic,
-    WaitlistOffer, WaitlistPage, WaitlistSettingsPage, WaitlistState,
+    WaitlistDate, WaitlistOffer, WaitlistPage, WaitlistSettingsPage, WaitlistState,
 };
 
 const ENTRY: &str = "offer_0008000000006";
@@ -54,9 +54,35 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 }
 
 fn add_buyer_pages(samples: &mut Vec<Sample>) {
-    let join = |prices| WaitlistState::Join { prices, quantity_max: 6, offer_seconds: 43_200 };
+    let join_in = |prices, is_tour| WaitlistState::Join {
+        prices,
+        quantity_max: 6,
+        offer_seconds: 43_200,
+        has_spaces: is_tour,
+        follows_draw: is_tour,
+    };
+    let join = |prices| join_in(prices, false);
     let request = forms(&[("quantity", "2"), ("together", "1"), ("email", "ann@example.org")]);
     add(samples, "join", join(prices()), request.clone(), true);
+    let mut over_limit = request.clone();
+    over_limit.wrong.insert("email".to_owned(), "waitlist-address-limit");
+    over_limit.wrong.insert("category".to_owned(), "waitlist-category");
+    add(samples, "join-tour-refused", join_in(prices(), true), over_limit, true);
+    let space = forms(&[("quantity", "2"), ("wheelchair", "1"), ("email", "ann@example.org")]);
+    add(samples, "join-wheelchair", join_in(prices(), true), space.clone(), true);
+    for (name, position) in [("waiting-wheelchair", None), ("waiting-skipped", Some(3))] {
+        let state = WaitlistState::Waiting {
+            entry: ENTRY.to_owned(),
+            position,
+            quantity: 2,
+            is_paused: false,
+            is_skipped: position.is_some(),
+            follows_draw: true,
+        };
+        add(samples, name, state, space.clone(), true);
+    }
+    let date =
+        WaitlistDate { showtime: show().showtime, starts_at: moment(OPENING), venue: "Theatre Royal".to_owned() };
     let mut taken = request.clone();
     taken.wrong.insert("entry".to_owned(), "exists");
     add(samples, "join-taken", join(prices()), taken, true);
@@ -67,13 +93,23 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     refused.wrong.insert("seats".to_owned(), "available");
     add(samples, "join-refused", join(prices()[..1].to_vec()), refused, false);
 
-    let waiting = |is_paused| WaitlistState::Waiting { entry: ENTRY.to_owned(), position: 12, quantity: 2, is_paused };
+    let waiting = |is_paused| WaitlistState::Waiting {
+        entry: ENTRY.to_owned(),
+        position: Some(12),
+        quantity: 2,
+        is_paused,
+        is_skipped: false,
+        follows_draw: false,
+    };
     let mut entry = request;
     entry.saved.insert("email".to_owned(), "ann@example.org".to_owned());
     add(samples, "waiting", waiting(false), entry.clone(), true);
     entry.wrong.insert("entry".to_owned(), "exists");
     add(samples, "waiting-paused", waiting(true), entry, true);
     for (name, page) in [
+        ("dates", WaitlistState::Dates { dates: vec![date] }),
+        ("needs-place", WaitlistState::NeedsPlace),
+        ("no-spaces", WaitlistState::NoSpaces),
         ("not-yet", WaitlistState::NotYet),
         ("after-rounds", WaitlistState::AfterRounds),
         ("closed", WaitlistState::Closed),
@@ -103,8 +139,16 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         let waiting = demand.iter().map(|row| row.entries).sum();
         forms.done = is_accepting.then(|| "waitlist".to_owned());
         let offer_choices = vec![3_600, 43_200];
-        let page =
-            WaitlistSettingsPage { show: show(), forms, is_accepting, waiting, offered: 2, demand, offer_choices };
+        let page = WaitlistSettingsPage {
+            show: show(),
+            forms,
+            is_accepting,
+            waiting,
+            offered: 2,
+            wheelchair_requests: if is_accepting { 3 } else { 0 },
+            demand,
+            offer_choices,
+        };
         add_page(samples, name, Box::new(page), is_accepting);
     }
 }

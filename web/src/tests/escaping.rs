@@ -153,6 +153,9 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
     }
     if let Some(page) = sample.get_mut::<WaitlistPage>() {
         page.forms.values.values_mut().chain(page.forms.saved.values_mut()).for_each(|text| *text = other());
+        if let WaitlistState::Dates { dates } = &mut page.state {
+            dates.iter_mut().for_each(|date| date.venue = other());
+        }
         if let WaitlistState::Join { prices, .. } = &mut page.state {
             prices.iter_mut().for_each(|group| group.name = other());
         }

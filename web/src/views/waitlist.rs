@@ -12,6 +12,8 @@ pub struct WaitlistSettingsPage {
     pub waiting: u64,
     /// The number of entries that have an offer.
     pub offered: u64,
+    /// The number of waiting entries that ask for a wheelchair space. `demand` has the others.
+    pub wheelchair_requests: u64,
     pub demand: Vec<CategoryDemand>,
     /// The offer times to choose from, in seconds.
     pub offer_choices: Vec<u64>,
@@ -39,6 +41,7 @@ impl PageView for WaitlistPage {
         match self.state {
             WaitlistState::Join { .. } => "waitlist/join.html",
             WaitlistState::Waiting { .. } => "waitlist/waiting.html",
+            WaitlistState::Dates { .. } => "waitlist/dates.html",
             _ => "waitlist/message.html",
         }
     }
@@ -58,6 +61,14 @@ pub struct CategoryDemand {
     pub seats: u64,
 }
 
+/// A tour's date that has a waitlist.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct WaitlistDate {
+    pub showtime: String,
+    pub starts_at: Moment,
+    pub venue: String,
+}
+
 /// A waitlist offer at checkout.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct WaitlistOffer {
@@ -70,24 +81,37 @@ pub struct WaitlistOffer {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum WaitlistState {
-    /// The form for joining, with the fields `quantity`, `category`, `together`, `email` and `phone`.
+    /// The form for joining, with the fields `quantity`, `category`, `together`, `wheelchair`, `email` and `phone`.
     Join {
         prices: Vec<PriceGroup>,
         /// The largest number of seats in one entry.
         quantity_max: u32,
         /// How long an offer is valid.
         offer_seconds: u64,
+        /// Whether wheelchair spaces can be requested.
+        has_spaces: bool,
+        /// Whether places in a tour's last round decide the order.
+        follows_draw: bool,
     },
     /// The visitor's entry. The form's values are its request and contact details.
     Waiting {
         entry: String,
-        /// The position, from 1.
-        position: u64,
+        /// The position, from 1. `None` until the last round has opened.
+        position: Option<u64>,
         /// The number of seats wanted.
         quantity: u32,
         /// Whether the organiser has switched the waitlist off.
         is_paused: bool,
+        /// Whether the entry is skipped until its buyer has decided on other tickets.
+        is_skipped: bool,
+        follows_draw: bool,
     },
+    /// The dates for which a tour's buyers can request a wheelchair space.
+    Dates { dates: Vec<WaitlistDate> },
+    /// Only buyers with a place in the queue can request a wheelchair space.
+    NeedsPlace,
+    /// No wheelchair space can be requested.
+    NoSpaces,
     /// The waitlist opens later.
     NotYet,
     /// The waitlist stays shut until the last round of the sale has opened.

@@ -12,31 +12,58 @@ use crate::pages::shared::entry_requirements::entry_path_of;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::current_prices;
-use crate::pages::shared::showtime_context::{load_event, path_of, pay_path_of};
+use crate::pages::shared::showtime_context::{load_event, load_queue_event, path_of, pay_path_of};
 use crate::pages::shared::tour::is_ahead;
+use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{BuyerStage, ContactMethods, WaitlistRequest, offer_len_max};
+use crate::services::{BuyerStage, ContactMethods, EntryWithShowtime, WaitlistRequest, offer_len_max};
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
-use vestibule_engine::{OfferId, QueueState, ShowtimeId, ShowtimeView, WaitlistEntry};
-use vestibule_web::views::{Forms, WaitlistPage, WaitlistState};
+use vestibule_engine::{CategoryId, OfferId, QueueState, ShowtimeId, ShowtimeView};
+use vestibule_web::views::{Forms, WaitlistDate, WaitlistPage, WaitlistState};
 
-const FIELDS: [&str; 5] = ["quantity", "category", "together", "email", "phone"];
+const FIELDS: [&str; 6] = ["quantity", "category", "together", "wheelchair", "email", "phone"];
 
-/// `GET /showtimes/{id}/waitlist`
+/// `GET /showtimes/{id}/waitlist`. With `wheelchair`, the form asks for a wheelchair space.
 pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Result<Response, Problem> {
+    let is_wheelchair = query.text("wheelchair").is_some();
+    if is_wheelchair && id.is_round() {
+        return choose_date(id, visit).await;
+    }
     let message = match query.text("done") {
         Some("left") => Some(WaitlistState::Left),
         Some("ended") => Some(WaitlistState::OfferEnded),
         Some("bought") => Some(WaitlistState::OfferBought),
         _ => None,
     };
-    let forms = Forms {
+    let mut forms = Forms {
         values: [("quantity", "1"), ("together", "1")].map(|(name, value)| (name.into(), value.into())).into(),
         ..Forms::default()
     };
+    forms.values.extend(is_wheelchair.then(|| ("wheelchair".to_owned(), "1".to_owned())));
     render_page(id, visit, message, forms, None).await
+}
+
+/// Lists the dates for which the buyers of a round can request a wheelchair space.
+async fn choose_date(round: ShowtimeId, mut visit: Visit) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let queue = app.ctx.cache.queue(round.own_queue()).await?;
+    let status = queue.status().await?;
+    let dates = status.tour_dates().filter(|(_, it)| it.has_waitlist).map(|(date, _)| WaitlistDate {
+        showtime: date.showtime.to_string(),
+        starts_at: moment(date.starts_at, date.venue.time_zone.as_deref()),
+        venue: date.venue.name.clone(),
+    });
+    let dates: Vec<_> = dates.collect();
+    let state = match &dates[..] {
+        [] => WaitlistState::NoSpaces,
+        [only] => return visit.redirect(&format!("/showtimes/{}/waitlist?wheelchair=1", only.showtime), None, None),
+        _ => WaitlistState::Dates { dates },
+    };
+    let cached_event = load_queue_event(&app, &queue).await;
+    let page = WaitlistPage { show: visit.add_queue(&queue, cached_event.as_deref()), forms: Forms::default(), state };
+    visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }
 
 /// `POST /showtimes/{id}/waitlist`
@@ -53,6 +80,7 @@ pub(crate) async fn join(
         quantity: form.parsed("quantity").unwrap_or(0),
         category: typed("category"),
         together: typed("together").is_some(),
+        is_wheelchair: typed("wheelchair").is_some(),
         contact: ContactMethods { email: typed("email"), phone: typed("phone"), push: None },
         language: visit.language,
     };
@@ -77,7 +105,9 @@ pub(crate) async fn join(
     let error = match (problem.code(), problem.field()) {
         (Code::SeatsFit, _) => Some(("seats", "available")),
         (Code::AlreadyExists | Code::HasPlace, _) => Some(("entry", "has-place")),
+        (Code::AddressLimit, _) => Some(("email", "waitlist-address-limit")),
         (_, Some("email")) => Some(("email", "own-email")),
+        (_, Some("category")) => Some(("category", "waitlist-category")),
         (_, Some("phone")) => Some(("phone", "mobile")),
         (_, Some("quantity")) if request.quantity > 1 => Some(("quantity", "waitlist-too-many")),
         (_, Some("quantity")) => Some(("quantity", "number")),
@@ -85,6 +115,8 @@ pub(crate) async fn join(
     };
     forms.wrong.extend(error.map(|(field, reason)| (field.to_owned(), reason)));
     let message = match problem.code() {
+        Code::NotAdmitted => Some(WaitlistState::NeedsPlace),
+        Code::WaitlistNotOpen if request.is_wheelchair => Some(WaitlistState::NoSpaces),
         Code::WaitlistNotOpen => Some(WaitlistState::NotYet),
         Code::NoWaitlist => Some(WaitlistState::Closed),
         _ => None,
@@ -143,10 +175,14 @@ async fn render_page(
     }
     visit.frame.bought = bought(&buyer);
     let has_explanation = message.is_some() || !forms.wrong.is_empty();
+    let entry = match entry {
+        Some(entry) => with_retry(|| EntryWithShowtime::load(&app.ctx, entry.clone())).await?,
+        None => None,
+    };
     let page = match (entry, message) {
-        (Some(entry), _) => entry_page(entry, &showtime, &status.view, &mut forms),
+        (Some(entry), _) => entry_page(&entry, &status.view, &mut forms),
         (None, Some(message)) => message,
-        (None, None) => join_page(&visit, &showtime, &status).await?,
+        (None, None) => join_page(&visit, &showtime, &status, &forms).await?,
     };
     let has_later_round = status.tour().is_some_and(|tour| tour.rounds.iter().any(is_ahead));
     let page = if page == WaitlistState::NotYet && has_later_round { WaitlistState::AfterRounds } else { page };
@@ -159,25 +195,44 @@ async fn render_page(
 }
 
 /// The form for joining, or the reason why nobody can join.
-async fn join_page(visit: &Visit, showtime: &Showtime, status: &Status) -> Result<WaitlistState, Problem> {
+async fn join_page(
+    visit: &Visit,
+    showtime: &Showtime,
+    status: &Status,
+    forms: &Forms,
+) -> Result<WaitlistState, Problem> {
     let sale = &status.view.sale;
+    let is_wheelchair = forms.values.get("wheelchair").is_some_and(|value| !value.is_empty());
     if !sale.waitlist || status.view.state == QueueState::Closed {
-        return Ok(WaitlistState::Closed);
+        return Ok(if is_wheelchair { WaitlistState::NoSpaces } else { WaitlistState::Closed });
     }
     let waitlist = with_retry(|| visit.app.queue.waitlist_availability(showtime.id())).await?;
-    if !waitlist.is_accepting {
+    let has_spaces = waitlist.choices.takes_wheelchair_requests;
+    if is_wheelchair && !has_spaces {
+        return Ok(WaitlistState::NoSpaces);
+    }
+    if !is_wheelchair && !waitlist.is_accepting {
         return Ok(WaitlistState::NotYet);
     }
+    let bands = current_prices(status).into_iter().zip((0..).map(CategoryId));
+    let running = bands.filter(|(_, category)| !waitlist.choices.ended_categories.contains(category));
+    let prices: Vec<_> = running.map(|(band, _)| band).collect();
+    if prices.is_empty() {
+        return Ok(WaitlistState::Closed);
+    }
     Ok(WaitlistState::Join {
-        prices: current_prices(status),
-        quantity_max: offer_len_max(&showtime.layout.map, None, false)
+        prices,
+        quantity_max: offer_len_max(&showtime.layout.map, None, is_wheelchair)
             .clamp(1, sale.seats_per_hold_max.min(sale.seats_per_buyer_max).max(1)),
         offer_seconds: waitlist.terms.offer_ttl.max(sale.hold_ttl).0 / 1_000,
+        has_spaces,
+        follows_draw: status.tour().is_some(),
     })
 }
 
 /// The page of a waiting entry. Fills the form with the entry, but keeps contact details that were refused.
-fn entry_page(entry: &WaitlistEntry, showtime: &Showtime, status: &ShowtimeView, forms: &mut Forms) -> WaitlistState {
+fn entry_page(found: &EntryWithShowtime, status: &ShowtimeView, forms: &mut Forms) -> WaitlistState {
+    let EntryWithShowtime { entry, rank, showtime } = found;
     let view = &entry.view;
     let contacts = entry.contact.iter().flat_map(|contact| [("email", &contact.email), ("phone", &contact.phone)]);
     forms.saved = contacts.filter_map(|(name, value)| Some((name.to_owned(), value.clone()?))).collect();
@@ -189,11 +244,14 @@ fn entry_page(entry: &WaitlistEntry, showtime: &Showtime, status: &ShowtimeView,
         ("quantity".to_owned(), view.quantity.to_string()),
         ("category".to_owned(), category.map(|category| category.name.clone()).unwrap_or_default()),
         ("together".to_owned(), if view.together { "1" } else { "" }.to_owned()),
+        ("wheelchair".to_owned(), if rank.is_wheelchair { "1" } else { "" }.to_owned()),
     ]);
     WaitlistState::Waiting {
         entry: view.entry.to_string(),
-        position: view.ahead.unwrap_or_default() + 1,
+        position: (!rank.awaits_draw).then(|| view.ahead.unwrap_or_default() + 1),
         quantity: view.quantity,
         is_paused: !status.sale.waitlist,
+        is_skipped: rank.is_skipped,
+        follows_draw: view.showtime.tour().is_some(),
     }
 }

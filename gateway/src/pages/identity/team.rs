@@ -294,7 +294,7 @@ pub(crate) async fn export(caller: Caller, visit: Visit, form: Form) -> PageResu
 async fn address_records(app: &AppState, caller: Caller, email: &str) -> Vec<AddressRecord> {
     let found = app.accounts.find_personal_records(caller, email).await.unwrap_or_default();
     let mut records = Vec::new();
-    for (_, showtime) in &found.entries {
+    for showtime in found.entries.iter().map(|it| &it.showtime) {
         records.push(AddressRecord::Entry(show(showtime, load_event(app, showtime).await.as_deref())));
     }
     for (_, showtime) in &found.transfers {

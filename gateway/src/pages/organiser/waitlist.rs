@@ -65,6 +65,7 @@ async fn render(
         is_accepting: waitlist.status.is_accepting,
         waiting: waitlist.status.waiting,
         offered: waitlist.status.offered,
+        wheelchair_requests: waitlist.choices.wheelchair_requests,
         demand: demand_by_category(&waitlist),
         offer_choices: choices.into_iter().collect(),
     };

@@ -5,6 +5,7 @@ use super::service::AccountService;
 use crate::cache::Showtime;
 use crate::common::error::ServiceError;
 use crate::common::validation;
+use crate::services::context::waitlist_entries::EntryWithShowtime;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt};
 use std::collections::BTreeSet;
@@ -13,7 +14,7 @@ use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AddressRecords, ExactAddress, GetAddressRecords, GroupId, InGroup, LeaveWaitlist, ReceivedTransfer, RequestId,
-    ShardCommand, WaitlistEntry, canonical_email, is_same_email, without_subaddress,
+    ShardCommand, canonical_email, is_same_email, without_subaddress,
 };
 
 /// How many groups are queried concurrently.
@@ -26,7 +27,7 @@ const RECORDS_MAX: usize = 200;
 /// The records of one address, each with its showtime.
 #[derive(Default)]
 pub(crate) struct PersonalRecords {
-    pub(crate) entries: Vec<(WaitlistEntry, Arc<Showtime>)>,
+    pub(crate) entries: Vec<EntryWithShowtime>,
     pub(crate) transfers: Vec<(ReceivedTransfer, Arc<Showtime>)>,
     /// Whether a group may have more entries or transfers than it returned.
     pub(crate) is_cut: bool,
@@ -51,7 +52,7 @@ impl AccountService {
         let organisation = caller.require_scope(Scope::Privacy)?.organisation()?;
         let address = ExactAddress::of(&validation::parse_stored_email(email)?);
         let mut records = self.load_records(self.ctx.organisation_groups(organisation).await?, address).await?;
-        records.entries.retain(|(_, showtime)| showtime.info.organisation == organisation);
+        records.entries.retain(|it| it.showtime.info.organisation == organisation);
         records.transfers.retain(|(_, showtime)| showtime.info.organisation == organisation);
         Ok(records)
     }
@@ -82,8 +83,7 @@ impl AccountService {
             all.is_cut |= records.entries.len().max(records.transfers.len()) >= RECORDS_MAX;
             all.are_orders_cut |= records.orders.len() >= RECORDS_MAX;
             for entry in records.entries {
-                let showtime = self.ctx.cache.showtime(entry.view.showtime).await?;
-                all.entries.push((entry, showtime));
+                all.entries.extend(EntryWithShowtime::load(&self.ctx, entry).await?);
             }
             for transfer in records.transfers {
                 let showtime = self.ctx.cache.showtime(transfer.showtime).await?;

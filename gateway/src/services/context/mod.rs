@@ -17,6 +17,7 @@ mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;
 pub(super) mod user_orders;
+pub(super) mod waitlist_entries;
 pub(super) mod write_result;
 
 pub(crate) use service::Context;

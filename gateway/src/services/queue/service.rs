@@ -8,7 +8,7 @@ use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
 use crate::services::sessions::SessionService;
 use std::sync::Arc;
-use vestibule_engine::{GateView, ShowtimeId, UserId, WaitlistTerms};
+use vestibule_engine::{GateView, ShowtimeId, UserId, WaitlistChoices, WaitlistTerms};
 
 /// The waiting room: entry gates, joining, draws, admission and the waitlist.
 pub(crate) struct QueueService {
@@ -23,10 +23,11 @@ pub(crate) struct QueueService {
 }
 
 /// Whether buyers can join a waitlist, and on which terms.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub(crate) struct WaitlistAvailability {
     pub(crate) is_accepting: bool,
     pub(crate) terms: WaitlistTerms,
+    pub(crate) choices: WaitlistChoices,
 }
 
 impl QueueService {

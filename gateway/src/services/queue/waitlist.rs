@@ -2,18 +2,17 @@
 
 use super::queue_contacts::ContactMethods;
 use super::service::QueueService;
-use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::waitlist_entries::EntryWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Grant};
 use futures::FutureExt;
-use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     CategoryId, Denial, EnterWaitlist, GetHoldings, GetWaitlistEntry, GetWaitlistEntryOf, InGroup, JoinWaitlist,
     LeaveWaitlist, Millis, OfferId, OrderState, OrderView, Outcome, Refusal, RequestId, SeatMap, ShardCommand,
-    ShowtimeId, UserId, WaitlistEntry,
+    ShowtimeId, UserId,
 };
 use vestibule_notifications::OfferLink;
 use vestibule_web::Language;
@@ -28,14 +27,10 @@ pub(crate) struct WaitlistRequest<'a> {
     pub(crate) quantity: u32,
     pub(crate) category: Option<&'a str>,
     pub(crate) together: bool,
+    /// Whether one of the seats is a wheelchair space, and the others are for companions.
+    pub(crate) is_wheelchair: bool,
     pub(crate) contact: ContactMethods<'a>,
     pub(crate) language: Language,
-}
-
-/// An entry with its showtime, which provides the names of categories.
-pub(crate) struct EntryWithShowtime {
-    pub(crate) entry: WaitlistEntry,
-    pub(crate) showtime: Arc<Showtime>,
 }
 
 /// The user id under which the engine finds the caller's entry, including one made as a guest before signing in.
@@ -69,7 +64,8 @@ impl QueueService {
         }
         let contact = request.contact.parse(request.language)?;
         let showtime = self.ctx.cache.showtime(id).await?;
-        let quantity_max = offer_len_max(&showtime.layout.map, request.category, request.together);
+        let quantity_max =
+            offer_len_max(&showtime.layout.map, request.category, request.together || request.is_wheelchair);
         // The engine refuses an unknown category.
         if quantity_max > 0 && request.quantity > quantity_max {
             let reason = format!("the venue can offer at most {quantity_max} for this category and seating");
@@ -80,9 +76,11 @@ impl QueueService {
         if showtime.status().await?.view.sale.waitlist {
             self.ensure_waitlist_terms(id).await?;
         }
-        let WaitlistRequest { quantity, category, together, .. } = request;
+        let WaitlistRequest { quantity, category, together, is_wheelchair, .. } = request;
         let request = JoinWaitlist { showtime: id, user, quantity, category: category.map(str::to_owned), together };
-        let command = ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }));
+        let args = Box::new(EnterWaitlist { request, contact });
+        let command =
+            if is_wheelchair { ShardCommand::RequestWheelchairSpace(args) } else { ShardCommand::EnterWaitlist(args) };
         let request_id = |key: &IdempotencyKey| key.request_id(&*self.ctx.ids, user);
         let mut applied = self.ctx.cluster.shard(id.group(), request_id(key), command.clone()).await?;
         if caller.has_credentials() && applied.result == Err(Denial::NotEligible.into()) {
@@ -102,13 +100,14 @@ impl QueueService {
         id: ShowtimeId,
     ) -> Result<Option<EntryWithShowtime>, ServiceError> {
         caller.buyer()?;
-        let showtime = self.ctx.cache.showtime(id).await?;
+        self.ctx.cache.showtime(id).await?;
         if !caller.covers_showtime(id) {
             return Ok(None);
         }
         let query = GetWaitlistEntryOf { showtime: id, user: entry_owner(caller) };
         let found = self.ctx.cluster.ask(query, Consistency::Linearizable).await?;
-        Ok(found.map(|entry| EntryWithShowtime { entry: *entry, showtime }))
+        let Some(entry) = found else { return Ok(None) };
+        EntryWithShowtime::load(&self.ctx, *entry).await
     }
 
     /// The caller's entry with this id.

@@ -8,8 +8,8 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DEFAULT_WAITLIST_TERMS, GetWaitlistStatus, Patch, RequestId, SettingValue, SettingsChange, ShowtimeId,
-    ShowtimeSettings, WaitlistStatus, WaitlistTerms,
+    DEFAULT_WAITLIST_TERMS, GetWaitlistChoices, GetWaitlistStatus, Patch, RequestId, SettingValue, SettingsChange,
+    ShowtimeId, ShowtimeSettings, WaitlistChoices, WaitlistStatus, WaitlistTerms,
 };
 
 /// A waitlist as its organiser sees it.
@@ -17,6 +17,7 @@ pub(crate) struct WaitlistOverview {
     pub(crate) showtime: Arc<Showtime>,
     pub(crate) settings: ShowtimeSettings,
     pub(crate) status: WaitlistStatus,
+    pub(crate) choices: WaitlistChoices,
 }
 
 impl WaitlistOverview {
@@ -31,7 +32,8 @@ impl QueueService {
     pub(crate) async fn get_waitlist(&self, caller: Caller, id: ShowtimeId) -> Result<WaitlistOverview, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let status = self.read_waitlist_status(id).await?;
-        Ok(WaitlistOverview { showtime, settings: self.ctx.read_settings(id).await?.settings, status })
+        let choices = self.ctx.cluster.read(GetWaitlistChoices(id)).await?.ok_or_else(no_such_showtime)?;
+        Ok(WaitlistOverview { showtime, settings: self.ctx.read_settings(id).await?.settings, status, choices })
     }
 
     /// Gives the default terms to a waitlist that has been on since its sale was created. Without terms, the engine would
@@ -78,7 +80,9 @@ impl QueueService {
             let status = self.ctx.cluster.ask(GetWaitlistStatus(id), Consistency::AppliedMin(0)).await?;
             let terms = status.as_ref().and_then(|status| status.terms).unwrap_or(DEFAULT_WAITLIST_TERMS);
             let is_accepting = status.is_some_and(|status| status.is_accepting);
-            Ok::<_, ServiceError>(WaitlistAvailability { is_accepting, terms })
+            let choices =
+                self.ctx.cluster.ask(GetWaitlistChoices(id), Consistency::AppliedMin(0)).await?.unwrap_or_default();
+            Ok::<_, ServiceError>(WaitlistAvailability { is_accepting, terms, choices })
         };
         self.waitlists.get(id, |_| true, read).await
     }
