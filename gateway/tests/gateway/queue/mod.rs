@@ -11,3 +11,4 @@ mod presence;
 pub(crate) mod queue_pages;
 mod status;
 mod waitlist;
+mod waitlist_order;

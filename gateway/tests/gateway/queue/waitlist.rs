@@ -367,3 +367,22 @@ async fn waiting_buyer_sees_the_entry_the_offer_and_the_unpaid_order() {
     let action = format!("{}/pay", phone.path);
     phone.submit(&action, &[("card", "tok_ok")]).await.expect(200, "paid");
 }
+
+#[tokio::test(start_paused = true)]
+async fn entry_that_ends_is_explained_by_email() {
+    let fixture = RelayFixture::open().await;
+    let order = sell_stalls(&fixture).await;
+    join(&fixture, json!({"quantity": 1, "email": BOB})).await;
+    let (token, path) = join(&fixture, json!({"quantity": 2, "email": CAT})).await;
+    let expect_email = async |address: &str, reason: &str| {
+        let is_meant = |it: &Email| it.to == address && it.subject.contains("no longer") && it.text.contains(reason);
+        fixture.until(reason, async || fixture.mailbox.all().iter().any(|(_, it)| is_meant(it))).await;
+    };
+
+    fixture.world.ok(&token, &format!("DELETE {path}"), Null).await;
+    expect_email(CAT, "declined").await;
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
+    offer_to(&fixture, BOB).await;
+    fixture.world.advance(13 * HOUR).await;
+    expect_email(BOB, "expired").await;
+}
