@@ -209,6 +209,7 @@ pub struct PromoCodeBody {
     pub max_uses: Option<u32>,
     pub ends_at: Option<Time>,
     /// The orders that use the code. An order that ends unpaid or is voided gives its use back; a refunded one does not.
+    /// In a tour created with release 0.7.0 or later, this counts the code's orders on all dates.
     pub uses: u32,
     /// How many tickets of an order get the discount or the unlocked type. A discount goes to the dearest ones.
     pub max_tickets: Option<u32>,

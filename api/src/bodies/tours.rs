@@ -17,7 +17,7 @@ use utoipa::ToSchema;
 pub struct TourInput {
     /// The event of all dates.
     pub event_id: EventId,
-    /// The most seats that one person can hold and buy on all dates together. Each date's own limit applies as well.
+    /// The most seats that one person can hold and buy on all dates together. A date can have a lower limit of its own.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 10000)]
     pub max_seats_per_buyer: Option<u32>,
@@ -39,7 +39,8 @@ pub struct TourInput {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TourLimitInput {
-    /// `null` removes the limit.
+    /// `null` removes the limit. Raising it also raises each date's limit, unless that was lower or the tour was created
+    /// before release 0.7.0.
     #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<u32>, minimum = 1, maximum = 10000)]
     pub max_seats_per_buyer: Option<Option<u32>>,
@@ -65,6 +66,20 @@ pub struct TourRoundInput {
     /// `sale.beacon` to drand.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ballot: Option<BallotInput>,
+    /// The most that the round may sell. By default, it may sell every seat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cap: Option<RoundCapBody>,
+}
+
+/// The most that a round's buyers may hold and buy together. The other seats are left for later rounds. Refunds make room
+/// again, and lowering a cap takes nothing away.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum RoundCapBody {
+    /// A number of tickets on all dates together, from 1 to 100,000,000.
+    Tickets(u32),
+    /// A percentage of each date's unblocked places, from 1 to 100.
+    Percent(u8),
 }
 
 /// The settings of a ballot.
@@ -116,12 +131,17 @@ pub struct BallotBody {
     pub purchases: u64,
 }
 
-/// The body of `PATCH /tours/{tour}/rounds/{showtime}`.
+/// The body of `PATCH /tours/{tour}/rounds/{showtime}`. Omitted fields are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TourRoundNameInput {
-    #[schema(max_length = 60)]
-    pub name: String,
+    #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, max_length = 60)]
+    pub name: Option<String>,
+    /// `null` removes the cap.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<RoundCapBody>)]
+    pub cap: Option<Option<RoundCapBody>>,
 }
 
 /// A tour with its rounds, and the dates that are on sale.
@@ -157,6 +177,11 @@ pub struct TourRoundBody {
     pub opens_at: Option<Time>,
     /// For a ballot, how long a winner has to choose. Otherwise `null`.
     pub ballot_turn_seconds: Option<u64>,
+    /// `null` if the round may sell every seat.
+    pub cap: Option<RoundCapBody>,
+    /// The places that the round's buyers hold or have bought, which count against its cap.
+    #[serde(default)]
+    pub taken: u64,
 }
 
 /// A date of a tour, and what it has left.

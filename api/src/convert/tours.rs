@@ -1,9 +1,9 @@
 //! Conversions for [`bodies::tours`](crate::bodies::tours).
 
 use crate::bodies::pass_terms::PassTermsBody;
-use crate::bodies::tours::{BallotBody, EntrantGroupName, TourBody, TourDateBody, TourRoundBody};
+use crate::bodies::tours::{BallotBody, EntrantGroupName, RoundCapBody, TourBody, TourDateBody, TourRoundBody};
 use crate::time::Time;
-use vestibule_engine::{BallotStatus, DateStatus, RoundStatus, TourDate, TourListing, TourStatus};
+use vestibule_engine::{BallotStatus, DateStatus, RoundCap, RoundStatus, TourDate, TourListing, TourStatus};
 
 impl From<EntrantGroupName> for vestibule_engine::EntrantGroup {
     fn from(name: EntrantGroupName) -> Self {
@@ -57,6 +57,26 @@ impl From<&RoundStatus> for TourRoundBody {
             prequeue_at: round.prequeue_at.map(Time::from),
             opens_at: round.opens_at.map(Time::from),
             ballot_turn_seconds: round.ballot.map(|ballot| ballot.turn.0 / 1_000),
+            cap: round.cap.map(RoundCapBody::from),
+            taken: round.taken,
+        }
+    }
+}
+
+impl From<RoundCap> for RoundCapBody {
+    fn from(cap: RoundCap) -> Self {
+        match cap {
+            RoundCap::Tickets(tickets) => Self::Tickets(tickets),
+            RoundCap::Percent(percent) => Self::Percent(percent),
+        }
+    }
+}
+
+impl From<RoundCapBody> for RoundCap {
+    fn from(cap: RoundCapBody) -> Self {
+        match cap {
+            RoundCapBody::Tickets(tickets) => Self::Tickets(tickets),
+            RoundCapBody::Percent(percent) => Self::Percent(percent),
         }
     }
 }

@@ -53,7 +53,8 @@ endpoints!(
     /// Adds a round.
     ///
     /// When it opens, the round before it stops calling buyers. A tour has at most 20 rounds. Change its times and pace
-    /// with `updateSale`, and its audience with the entry routes.
+    /// with `updateSale`, and its audience with the entry routes. It cannot open together with another round, or once the
+    /// last date has started.
     pub static ADD_ROUND: Endpoint<TourId, TourRoundInput, TourRoundBody> =
         Endpoint::post("/api/v1/tours/{tour}/rounds")
             .for_organisation(Scope::Sales)
@@ -69,15 +70,26 @@ endpoints!(
             .for_organisation(Scope::Sales)
             .returns(200, "The round");
 
-    /// Renames a round.
+    /// Changes a round's name or cap.
     pub static RENAME_ROUND: Endpoint<(TourId, ShowtimeId), TourRoundNameInput, TourRoundBody> =
         Endpoint::patch("/api/v1/tours/{tour}/rounds/{showtime}")
             .for_organisation(Scope::Sales)
             .audited_as("round")
             .takes_idempotency_key()
-            .takes(|| json!({"name": "Fan club presale"}))
+            .takes(|| json!({"name": "Fan club presale", "cap": {"percent": 20}}))
             .returns(200, "The round")
             .errors(&[Code::OutOfBounds]);
+
+    /// Removes a round that nobody has joined.
+    ///
+    /// A tour keeps at least one round. The round's access codes admit nobody any more.
+    pub static REMOVE_ROUND: Endpoint<(TourId, ShowtimeId), (), ()> =
+        Endpoint::delete("/api/v1/tours/{tour}/rounds/{showtime}")
+            .for_organisation(Scope::Sales)
+            .audited_as("round-remove")
+            .takes_idempotency_key()
+            .returns_empty(204, "Removed")
+            .errors(&[Code::InUse, Code::OutOfBounds]);
 
     /// Returns a ballot's entries and invitations.
     pub static GET_BALLOT: Endpoint<(TourId, ShowtimeId), (), BallotBody> =

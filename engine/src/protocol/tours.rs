@@ -21,7 +21,7 @@ pub const ROUND_TOO_LATE_REASON: &str = "the round must open before the tour's l
 
 /// How many places one person may hold and buy on all dates together. Each date's own limits apply as well.
 ///
-/// In a tour that was created at level 7 or later, a change also applies to each date whose own limit was not lower.
+/// In a tour that was created at level 7 or later, raising it also raises each date's limit, unless that was lower.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TourLimit {
     /// The limit, 1 to 10,000. `None` if there is none.

@@ -16,6 +16,8 @@ pub(crate) struct ClusterLevel {
 /// Something that the gateway may use only from a certain level on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Feature {
+    /// A round can have a cap.
+    RoundCaps,
     /// A new address or a reset replaces an order's entry codes, and emails the new ones.
     Reissue,
     /// The directory deals with a member's API keys when it removes the member.
@@ -44,6 +46,7 @@ impl Feature {
             | Self::EndedRoomNotices
             | Self::AddressCorrection
             | Self::PlanShapes
+            | Self::RoundCaps
             | Self::SettingsPatches => 7,
         }
     }

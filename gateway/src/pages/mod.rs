@@ -131,6 +131,7 @@ table! {
     POST "/organiser/tours/{tour}/limit" Organisation(Sales, "tour") => organiser::rounds::save_limit;
     POST "/organiser/tours/{tour}/rounds" Organisation(Sales, "round") => organiser::rounds::add_round;
     POST "/organiser/tours/{tour}/rounds/{showtime}" Organisation(Sales, "round") => organiser::rounds::save_round;
+    POST "/organiser/tours/{tour}/rounds/{showtime}/remove" Organisation(Sales, "round-remove") => organiser::rounds::remove_round;
     POST "/organiser/tours/{tour}/rounds/{showtime}/stop-waiting" Organisation(Sales, "invitations") => organiser::ballot::stop_waiting;
     POST "/organiser/tours/{tour}/rounds/{showtime}/messages" Organisation(Sales, "message-entrants") => organiser::entrant_messages::send;
     GET "/organiser/showtimes/{showtime}/phases" Organisation(Sales) => organiser::phases::show_page;

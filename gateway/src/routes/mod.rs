@@ -245,6 +245,7 @@ pub(crate) static ROUTES: &[ApiRoute] = api_routes! {
     ADD_ROUND => tours::add_round;
     GET_ROUND => tours::show_round;
     RENAME_ROUND => tours::rename_round;
+    REMOVE_ROUND => tours::remove_round;
     GET_BALLOT => tours::show_ballot;
     UPDATE_BALLOT => tours::change_ballot;
     STOP_WAITING_FOR_INVITATIONS => tours::stop_waiting;

@@ -7,8 +7,8 @@ use crate::common::error::{ServiceError, no_such_event, no_such_showtime, out_of
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
-use crate::http::responses::{ApiResult, json, public_json, replayed, with_age};
-use crate::services::{AppState, BALLOT_TURN_DEFAULT, ExpectedDemand, RoundPlan, SaleChange, TourPlan, default_sale};
+use crate::http::responses::{ApiResult, json, no_content, public_json, replayed, with_age};
+use crate::services::{AppState, BALLOT_TURN_DEFAULT, ExpectedDemand, RoundPlan, SaleChange, TourPlan};
 use crate::tokens::Caller;
 use axum::extract::State;
 use http::StatusCode;
@@ -19,7 +19,7 @@ use vestibule_api::bodies::tours::{
     BallotBody, BallotInput, TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput,
     TourRoundNameInput,
 };
-use vestibule_engine::{EventId, Gate, Method, Millis, Patch, RoundValue, Sale, ShowtimeId, TourId, TourLimit};
+use vestibule_engine::{EventId, Millis, Patch, RoundCap, RoundValue, ShowtimeId, TourId, TourLimit};
 
 fn as_missing_tour(error: ServiceError) -> Problem {
     if error.is_not_found() { Problem::new(Code::NotFound, "there is no such tour") } else { error.into() }
@@ -48,12 +48,9 @@ fn parse_round(input: TourRoundInput) -> Result<RoundPlan, Problem> {
     let change = SaleChange::from(input.sale);
     let mut round = match input.ballot {
         Some(ballot) => RoundPlan::ballot(input.name, change, parse_turn(&ballot).unwrap_or(BALLOT_TURN_DEFAULT))?,
-        None => {
-            let defaults = Sale { method: Method::Draw, ..default_sale() };
-            let sale = change.round_patch(&defaults)?.apply(&defaults);
-            RoundPlan { name: input.name, sale, gate: Gate::default(), ballot_turn: None }
-        }
+        None => RoundPlan::new(input.name, change)?,
     };
+    round.cap = input.cap.map(RoundCap::from);
     if let Some(entry) = input.entry {
         round.gate = parse_gate(entry, round.gate)?;
     }
@@ -142,9 +139,23 @@ pub(super) async fn rename_round(
     key: IdempotencyKey,
     Body(input): Body<TourRoundNameInput>,
 ) -> ApiResult<TourRoundBody> {
-    own_tour(&app, caller, tour).await?;
-    let written = app.tours.patch_round(caller, tour, &key, round, &Patch::new([RoundValue::Name(input.name)])).await?;
+    round_body(&app, caller, tour, round).await?;
+    let values = [input.name.map(RoundValue::Name), input.cap.map(|cap| RoundValue::Cap(cap.map(RoundCap::from)))];
+    let written = app.tours.patch_round(caller, tour, &key, round, &Patch::new(values.into_iter().flatten())).await?;
     Ok(replayed(json(StatusCode::OK, &round_body(&app, caller, tour, round).await?)?, written.replayed))
+}
+
+pub(super) async fn remove_round(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> ApiResult<()> {
+    own_tour(&app, caller, tour).await?;
+    let written = app.tours.remove_round(caller, tour, &key, round).await?;
+    Ok(replayed(no_content(), written.replayed))
 }
 
 pub(super) async fn show_ballot(
@@ -190,9 +201,8 @@ pub(super) async fn add_date(
     key: IdempotencyKey,
     Body(mut input): Body<ShowtimeInput>,
 ) -> ApiResult<MadeShowtime> {
-    let status = own_tour(&app, caller, tour).await?;
-    let limits_addresses = status.sale.tour.as_ref().map(|it| it.limit.counts_addresses);
-    input.sale.limit_by_address = input.sale.limit_by_address.or(limits_addresses);
+    own_tour(&app, caller, tour).await?;
+    app.tours.apply_date_defaults(caller, tour, &mut input).await?;
     if input.draft {
         return Err(out_of_bounds("draft", "to draft a date, copy one of the tour's dates").into());
     }

@@ -17,7 +17,7 @@ const ERROR_KEYS: &str = "short long common credentials password code passkey of
     no-mail has-shows name provider within-year showtimes months count codes invitation used entry network passwords-busy other-teams \
     mail-quota signed-out unverified registered no-room has-place";
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
-    draft publish tour round move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
+    draft publish tour round round-remove move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
     ticket-types promo-code promo-code-end other-dates phases entry-days correct-plan export-person code-revoke \
     notice-attendees message-entrants invitations credits credits-return credits-dismiss credits-reopen credits-erase credits-delete add-scanner confirm-scanner remove-scanner \
@@ -32,7 +32,7 @@ const SETTINGS: &str = "method prequeue beacon claim session session-total hold-
     phase-starts phase-price entry-from entry-until entry-bands transfers-until transfer-days \
     returns-until returns-need-waitlist waitlist offer-time waitlist-early exemption-note name \
     condition enabled quota until tier percent-off amount-off unlocks uses excluded-types \
-    ballot-turn seller address tax-id prefix return-urls idle fail-open bind-address \
+    cap ballot-turn seller address tax-id prefix return-urls idle fail-open bind-address \
     renew-on-activity cross-site-cookie auto-admit open-ended title description category city \
     performers length-minutes local-length-minutes interval-minutes doors-minutes age-min \
     picture-text access behind-stage time-zone currency email phone returns consent-text \

@@ -65,7 +65,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("new-type", editor("type", ""), &type_errors),
         ("edit-type", editor("type", "1"), &[]),
         ("new-code", editor("code", ""), &code_errors),
-        ("edit-code", editor("code", "FRIENDS10"), &[("promo-value", "promo-unlock")]),
+        (
+            "edit-code",
+            PricingPage { shares_uses: true, ..editor("code", "FRIENDS10") },
+            &[("promo-value", "promo-unlock")],
+        ),
     ];
     for (name, page, errors) in pages {
         let mut forms = Forms::default();

@@ -4,9 +4,9 @@ use super::organiser::sale_stats;
 use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
-    Allowance, Bought, ChooseDate, Console, DateStats, EntryRequirements, Order, OtherBasket, Planner,
-    PlannerFieldError, Preserialised, QueuePage, RemainingTurn, RoundLink, RoundRow, RoundsPage, SaleState, Seats,
-    Show, SupplyView, TierStock, TourDate, TourNav, TourRound, TourStats, TourView,
+    Allowance, Bought, CapView, ChooseDate, Console, DateLimit, DateStats, EntryRequirements, Order, OtherBasket,
+    Planner, PlannerFieldError, Preserialised, QueuePage, RemainingTurn, RoundLink, RoundRefusal, RoundRow, RoundStats,
+    RoundsPage, SaleState, Seats, Show, SupplyView, TierStock, TourDate, TourNav, TourRound, TourStats, TourView,
 };
 use vestibule_web::{Language, Words};
 
@@ -102,6 +102,21 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     copy_sample(samples, "called-off", "tour-canceled").frame.tour = tour(None);
 }
 
+fn round_figures() -> Vec<RoundStats> {
+    let round = |name: &str, state, taken, cap| RoundStats {
+        round: PRESALE.to_owned(),
+        name: name.to_owned(),
+        state,
+        taken,
+        cap,
+    };
+    vec![
+        round("Fan ballot", "closed", 400, Some(CapView { count: 400, unit: "tickets" })),
+        round("Presale", "open", 1_166, Some(CapView { count: 20, unit: "percent" })),
+        round("", "scheduled", 0, None),
+    ]
+}
+
 fn add_dashboards(samples: &mut Vec<Sample>) {
     let figures = |state, sold, is_replaced| DateStats {
         show: show(),
@@ -118,7 +133,8 @@ fn add_dashboards(samples: &mut Vec<Sample>) {
     dates[2].tiers = vec![TierStock { name: "Early bird".to_owned(), left: 14 }];
     let whole = copy_sample(samples, "organiser-live-selling", "tour-dashboard");
     whole.frame.tour_nav = nav(true);
-    whole.view::<Console>().tour_dates = Some(TourStats { dates, has_one_currency: true });
+    whole.view::<Console>().tour_dates =
+        Some(TourStats { dates, has_one_currency: true, rounds: round_figures(), has_reached_cap: true, shortfall: 6 });
     let of_date = samples.iter().find_map(|it| it.frame.performance.clone());
     let single = &mut copy_sample(samples, "organiser-live-selling", "tour-date-dashboard").frame;
     single.tour_nav = nav(false);
@@ -145,27 +161,46 @@ fn add_rounds(samples: &mut Vec<Sample>) {
         state,
         is_ahead: number > 2,
         is_ballot: number == 3,
+        is_removable: number == 4,
+        opens_too_late: number == 4,
+        taken: 400,
         entry: EntryRequirements { admits: "invited", provider: String::new(), needs_work: false },
     };
     let wrong = [
         ("opens-new", "round-opens"),
         ("joins-new", "round-joins"),
+        ("cap-new", "round-cap"),
         ("hours-showtime_33", "ballot-hours"),
         ("ends-showtime_33", "ballot-ends"),
         ("tour-limit", "ballot-gate"),
     ];
     let path = "/organiser/tours/tour_3";
-    for (name, has_limit) in [("tour-rounds", true), ("tour-rounds-unlimited", false)] {
+    let refusals = [
+        ("tour-rounds", "ballot-keeps-limit"),
+        ("tour-rounds-unlimited", "round-times-refused"),
+        ("tour-rounds-clash", "round-clash"),
+        ("tour-rounds-too-late", "round-too-late"),
+        ("tour-rounds-joined", "round-joined"),
+        ("tour-rounds-only", "round-only"),
+        ("tour-rounds-gone", "round-gone"),
+    ];
+    for (name, text) in refusals {
+        let done = if text == "round-gone" { "round-removed" } else { "rounds" };
         let sample = copy_sample(samples, "tour-dashboard", name);
         sample.page = Box::new(RoundsPage {
             show: show(),
             path: path.to_owned(),
-            forms: form_state(&[("tour-limit", "4"), ("addresses", "1")], &wrong, Some("rounds")),
+            forms: form_state(&[("tour-limit", "4"), ("addresses", "1")], &wrong, Some(done)),
             zone: "Europe/Dublin".to_owned(),
             rounds: (0..).zip(["closed", "open", "paused", "prequeue", "scheduled"]).map(round).collect(),
             can_add: true,
-            has_limit,
-            refusal: Some(if has_limit { "ballot-keeps-limit" } else { "round-times-refused" }),
+            has_limit: name != "tour-rounds-unlimited",
+            lower_limits: vec![DateLimit {
+                showtime: "showtime_41".to_owned(),
+                starts_at: moment(OPENING + 61 * DAY),
+                max: 2,
+            }],
+            refusal: Some(RoundRefusal { text, other: (text == "round-clash").then_some(3) }),
         });
         sample.frame.path = path.to_owned();
     }
@@ -177,6 +212,7 @@ fn add_reviews(samples: &mut Vec<Sample>) {
     first.review_step().asks_picture = true;
     let planner = first.view::<Planner>();
     planner.wrong.insert("general".to_owned(), PlannerFieldError::Number);
+    planner.wrong.insert("cap".to_owned(), PlannerFieldError::Number);
     planner.wrong.insert("code".to_owned(), PlannerFieldError::Text);
     let added = copy_sample(samples, "plan-review", "tour-review-added");
     added.review_step().joinable_tour = Some("tour_3".to_owned());

@@ -23,6 +23,8 @@ pub struct PricingPage {
     pub forms: Forms,
     /// The ticket types that cost more than the full price.
     pub dearer_types: Vec<String>,
+    /// Whether the uses of a code count on all dates of the tour.
+    pub shares_uses: bool,
 }
 
 impl PageView for PricingPage {

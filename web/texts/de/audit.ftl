@@ -43,6 +43,7 @@ audit-field-amount-off = Rabatt
 audit-field-unlocks = Freigeschaltete Ticketart
 audit-field-uses = Maximale Einlösungen
 audit-field-excluded-types = Ausgenommene Ticketarten
+audit-field-cap = Höchstmenge der Runde
 audit-field-ballot-turn = Kaufzeit für Gewinner (Sekunden)
 audit-field-seller = Firmenname
 audit-field-address = Adresse

@@ -608,6 +608,7 @@ audit-other-dates = Einstellungen auf andere Termine übertragen
 audit-tour = Verkauf mit Runden geändert
 audit-invitations = Warten auf die Einladungen einer Verlosung beendet
 audit-message-entrants = E-Mail an die Teilnehmenden einer Verlosung gesendet
+audit-round-remove = Verkaufsrunde entfernt
 audit-round = Verkaufsrunde angelegt oder geändert
 audit-phases = Verkaufsphasen geändert
 audit-entry-days = Einlasstage geändert

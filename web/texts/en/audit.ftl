@@ -43,6 +43,7 @@ audit-field-amount-off = Discount
 audit-field-unlocks = Unlocked ticket type
 audit-field-uses = Maximum uses
 audit-field-excluded-types = Excluded ticket types
+audit-field-cap = Most the round may sell
 audit-field-ballot-turn = Time for winners to buy (seconds)
 audit-field-seller = Legal name
 audit-field-address = Address

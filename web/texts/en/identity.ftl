@@ -608,6 +608,7 @@ audit-other-dates = Applied settings to other dates
 audit-tour = Changed a sale with rounds
 audit-invitations = Stopped waiting for a ballot’s invitations
 audit-message-entrants = Emailed a ballot’s entrants
+audit-round-remove = Removed a round
 audit-round = Added or changed a round
 audit-phases = Changed the sale phases
 audit-entry-days = Changed the entry days

@@ -65,12 +65,12 @@ impl Model {
     /// Call this before the tour gets its new limit.
     pub(super) fn follow_tour_limit(&mut self, tour: TourId, new: TourLimit) {
         let Some((old, new)) = self.tours[&tour].limit.seats_max.zip(new.seats_max) else { return };
-        if old == new || self.tour_with_shared_limits(tour.first_round()).is_none() {
+        if self.tour_with_shared_limits(tour.first_round()).is_none() {
             return;
         }
         for showtime in self.live_dates(tour) {
             let sale = &self.shows[&showtime].sale;
-            if sale.seats_per_buyer_max < old {
+            if sale.seats_per_buyer_max < old || sale.seats_per_buyer_max >= new {
                 continue;
             }
             let raises_holds = (old..new).contains(&sale.seats_per_hold_max);

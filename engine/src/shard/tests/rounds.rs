@@ -130,10 +130,10 @@ fn dates_follow_the_limit_unless_their_own_is_lower() {
         0s org sale fifo perbuyer=6 perhold=2 on=date3 => created
         1s org tour limit limit=8                      => done
         limits                                         => 8/8, 2/2, 8/2
-        2s org settings round limit=3 on=round1        => done
-        limits                                         => 3/8, 2/2, 3/2
-        3s org tour limit                              => done
-        limits                                         => 3/8, 2/2, 3/2
+        2s org tour limit limit=3                      => done
+        limits                                         => 8/8, 2/2, 8/2
+        3s org settings round limit=9 on=round1        => done
+        limits                                         => 9/9, 2/2, 9/2
     "#]]);
 }
 

@@ -29,13 +29,14 @@ impl Shard {
         Rules::at(self.showtimes.get(&tour.first_round())?.created_at_level()).shares_tour_limits.then_some(tour)
     }
 
-    /// Gives the tour's new limit to each date, except to one for which staff have chosen a lower limit than `before`.
+    /// Gives the tour's raised limit to each date, except to one for which staff have chosen a lower limit than `before`.
+    /// A lowered limit binds all dates by itself.
     pub(super) fn follow_tour_limit(&mut self, tour: TourId, before: TourLimit, events: &mut Events) {
         let Some((before, after)) = before.seats_max.zip(self.tours.all[&tour].limit.seats_max) else { return };
-        if before == after || self.tour_with_shared_limits(tour.first_round()).is_none() {
+        if after <= before || self.tour_with_shared_limits(tour.first_round()).is_none() {
             return;
         }
-        let following = self.live_dates(tour).filter(|date| date.sale().seats_per_buyer_max >= before);
+        let following = self.live_dates(tour).filter(|date| (before..after).contains(&date.sale().seats_per_buyer_max));
         for (showtime, per_hold) in Vec::from_iter(following.map(|date| (date.id, date.sale().seats_per_hold_max))) {
             let mut patch = SalePatch { seats_per_buyer_max: Some(after), ..SalePatch::default() };
             // If one hold could have all of a buyer's seats, it still can.

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use vestibule_api::convert::tours::dates_on_sale;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BallotStatus, DateStatus, GetTour, GroupId, QueueId, QueueState, RoundStatus, SaleStatus, TourDate, TourListing,
-    TourStatus,
+    BallotStatus, DateStatus, GetTour, GroupId, QueueId, QueueState, RoundStatus, SaleStatus, ShowtimeId, TourDate,
+    TourListing, TourStatus,
 };
 
 impl Status {
@@ -59,6 +59,11 @@ impl Status {
     /// Whether this round has closed for good. Its winners can still use their turns.
     pub(crate) fn is_superseded(&self, round: QueueId) -> bool {
         self.tour().is_some_and(|tour| tour.rounds.iter().any(|it| it.round == round.showtime() && it.is_superseded))
+    }
+
+    /// Whether the tour has this round. A removed round has only a closed queue.
+    pub(crate) fn has_round(&self, round: ShowtimeId) -> bool {
+        self.tour().is_some_and(|tour| tour.rounds.iter().any(|it| it.round == round))
     }
 
     /// Whether buyers who were called in this queue can use their turns.

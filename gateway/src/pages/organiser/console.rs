@@ -149,6 +149,12 @@ async fn render_page(
         let _ = queue.read_schedule(Consistency::AppliedMin(0)).await;
     }
     let status = with_retry(|| queue.status_now()).await?;
+    if let Some(tour) = id.tour()
+        && id.is_round()
+        && !status.has_round(id)
+    {
+        return visit.redirect(&format!("/organiser/tours/{tour}"), None, None);
+    }
     let mut figures = with_retry(|| sale_stats(&app, caller, &queue, cached_event.as_deref(), &status)).await?;
     let mut tour_dates = None;
     let mut sales = Vec::from_iter(showtime.cloned());

@@ -52,6 +52,7 @@ pub(super) mod resale;
 mod return_terms;
 mod room_form;
 pub(super) mod rooms;
+mod round_cap;
 pub(super) mod rounds;
 mod row_list;
 mod sale_form;

@@ -278,6 +278,7 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         show: visit.add_showtime(&showtime, Some(&event)),
         forms,
         dearer_types: dearer_types(&showtime, &types),
+        shares_uses: view.shares_tour_limits,
     };
     let notice = state.problem.as_ref().and_then(error_notice);
     visit.render(status, page, FrameSettings { notice, ..FrameSettings::default() }).await

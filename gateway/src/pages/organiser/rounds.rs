@@ -3,6 +3,8 @@
 
 use super::form_state::{RejectedForm, form_state};
 use super::pricing_forms::{positive, text_of};
+use super::round_cap::{cap_fields, read_cap};
+use crate::cache::Status;
 use crate::common::error::no_such_showtime;
 use crate::common::idempotency::IdempotencyKey;
 use crate::drand::default_round;
@@ -15,17 +17,19 @@ use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::tour::{is_ahead, tour_zone};
-use crate::pages::shared::view_models::show_of_queue;
+use crate::pages::shared::view_models::{moment, show_of_queue};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{AppState, BALLOT_TURN_DEFAULT, RoundPlan, SaleChange};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::Code;
 use vestibule_engine::{
-    BALLOT_TURN_MAX, Gate, Method, Millis, PHASE_NAME_LEN_MAX, Patch, QueueState, RoundSettings, RoundValue, Sale,
-    SalePatch, SettingsView, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourId,
+    BALLOT_TURN_MAX, Method, Millis, PHASE_NAME_LEN_MAX, Patch, QueueState, ROUND_CLASH_REASON, ROUND_TOO_LATE_REASON,
+    RoundSettings, RoundStatus, RoundValue, Sale, SalePatch, SettingsView, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp,
+    TourId, TourStatus,
 };
-use vestibule_web::views::{Forms, RoundRow, RoundsPage};
+use vestibule_web::views::{DateLimit, Forms, RoundRefusal, RoundRow, RoundsPage};
 
 const HOUR: Millis = Millis::from_secs(3_600);
 
@@ -43,6 +47,7 @@ enum Part {
     Limit,
     Round(ShowtimeId),
     NewRound,
+    Removal,
 }
 
 /// A form that was not saved.
@@ -104,6 +109,18 @@ pub(crate) async fn save_round(
     respond(tour, caller, visit, Part::Round(round), &form, saved).await
 }
 
+/// `POST /organiser/tours/{tour}/rounds/{showtime}/remove`
+pub(crate) async fn remove_round(
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let removed = with_retry(|| visit.app.tours.remove_round(caller, tour, &form.key, round)).await;
+    respond(tour, caller, visit, Part::Removal, &form, removed.map(drop).map_err(Rejection::Refused)).await
+}
+
 /// The settings of a round, and those that only rounds have.
 async fn read_round(
     app: &AppState,
@@ -141,6 +158,7 @@ fn round_fields(id: ShowtimeId, view: &SettingsView, round: &RoundSettings, zone
         time("opens", sale.opens_at).labelled("round-opening"),
         time("joins", sale.prequeue_at).labelled("round-joins-at"),
     ];
+    fields.extend(cap_fields(&id.to_string(), round.cap));
     if asks_for_randomness(view) {
         fields.push(Field::checkbox(&format!("public-{id}"), sale.beacon.is_some()).labelled("ballot-public"));
     }
@@ -171,29 +189,21 @@ async fn try_save_limit(visit: &mut Visit, caller: Caller, tour: TourId, form: &
     with_retry(|| app.tours.patch_round(caller, tour, &key, id, &patch)).await.map(drop).map_err(Rejection::Refused)
 }
 
-/// A new round has the pace and the source of randomness of the current one, but never the pace of a ballot.
 async fn try_add_round(app: &AppState, caller: Caller, tour: TourId, form: &Form) -> Result<(), Rejection> {
     let status = with_retry(|| app.tours.get_own_tour(caller, tour)).await.map_err(Rejection::Refused)?;
-    let current = status.tour().map_or(tour.first_round(), |it| it.current_round);
-    let (view, current) = read_round(app, caller, tour, current).await.map_err(Rejection::Refused)?;
-    let mut before = Sale { closes_at: None, ..view.settings.sale() };
-    if current.ballot_turn.is_some() {
-        before.admission = Sale::default().admission;
-    }
     let zone = VenueTimeZone::of(tour_zone(&status));
     let mut reader = FormReader::new(form);
-    let name = read_name(&mut reader, "new");
+    let name = read_name(&mut reader, "new").unwrap_or_default();
     reader.required_text("name-new");
     reader.required_text("opens-new");
-    let mut change = read_times(&mut reader, "new", &zone, &Sale::default(), app.ctx.clock.now());
-    if change.settings.method != Some(Method::Draw) {
-        change.beacon_round = Some(None);
-    }
+    let change = read_times(&mut reader, "new", &zone, &Sale::default(), app.ctx.clock.now());
     let admits = reader.required("admits-new", "choice", parse_admits).unwrap_or_default();
+    let cap = read_cap(&mut reader, "new").flatten();
     reader.finish(()).map_err(Rejection::Fields)?;
-    let sale = change.round_patch(&before).map_err(|error| Rejection::Refused(error.into()))?.apply(&before);
-    let gate = Gate { admits, needs_work: false };
-    let round = RoundPlan { name: name.unwrap_or_default(), sale, gate, ballot_turn: None };
+    let plan = || app.tours.plan_next_round(caller, tour, name.clone(), change.clone());
+    let mut round = with_retry(plan).await.map_err(Rejection::Refused)?;
+    round.gate.admits = admits;
+    round.cap = cap;
     with_retry(|| app.tours.add_round(caller, tour, &form.key, &round)).await.map(drop).map_err(Rejection::Refused)
 }
 
@@ -207,12 +217,14 @@ async fn try_add_ballot(app: &AppState, caller: Caller, tour: TourId, form: &For
     }
     let mut change = read_times(&mut reader, "ballot", &zone, &Sale::default(), app.ctx.clock.now());
     let turn = read_turn(&mut reader, "ballot").unwrap_or(BALLOT_TURN_DEFAULT);
+    let cap = read_cap(&mut reader, "ballot").flatten();
     reader.finish(()).map_err(Rejection::Fields)?;
     if !form.has("public-ballot") {
         change.beacon_round = Some(None);
     }
     let round =
         RoundPlan::ballot(name.unwrap_or_default(), change, turn).map_err(|it| Rejection::Refused(it.into()))?;
+    let round = RoundPlan { cap, ..round };
     with_retry(|| app.tours.add_round(caller, tour, &form.key, &round)).await.map(drop).map_err(Rejection::Refused)
 }
 
@@ -225,6 +237,9 @@ async fn try_save_round(
 ) -> Result<(), Rejection> {
     let app = visit.app.clone();
     let status = with_retry(|| app.tours.get_own_tour(caller, tour)).await.map_err(Rejection::Refused)?;
+    if !status.has_round(id) {
+        return Err(Rejection::Refused(no_such_showtime().into()));
+    }
     let (view, round) = read_round(&app, caller, tour, id).await.map_err(Rejection::Refused)?;
     let zone = VenueTimeZone::of(tour_zone(&status));
     let fields = round_fields(id, &view, &round, &zone);
@@ -234,6 +249,7 @@ async fn try_save_round(
     let name = read_name(&mut reader, &suffix);
     let settings = read_times(&mut reader, &suffix, &zone, &view.settings.sale(), app.ctx.clock.now()).settings;
     let turn = read_turn(&mut reader, &suffix);
+    let cap = read_cap(&mut reader, &suffix);
     let is_public = if asks_for_randomness(&view) { reader.edited_checkbox(&format!("public-{id}")) } else { None };
     let beacon = is_public.map(|is_public| is_public.then(default_round));
     reader.finish(()).map_err(Rejection::Fields)?;
@@ -243,12 +259,13 @@ async fn try_save_round(
         let save = || async {
             let change =
                 SaleChange { settings: settings.clone(), beacon_round: beacon.clone(), ..SaleChange::default() };
-            let patch = app.tours.round_sale_patch(caller, id, change, &view.settings).await?;
+            let patch = change.round_settings_patch(&view.settings)?;
             app.sales.patch_settings(caller, id, &key, patch.unless_changed_since(&view.settings)).await
         };
         with_retry(save).await.map_err(Rejection::Refused)?;
     }
-    let values = [name.map(RoundValue::Name), turn.map(|turn| RoundValue::BallotTurn(Some(turn)))];
+    let values =
+        [name.map(RoundValue::Name), turn.map(|turn| RoundValue::BallotTurn(Some(turn))), cap.map(RoundValue::Cap)];
     let patch = Patch::new(values.into_iter().flatten()).unless_changed_since(&round);
     if !patch.values.is_empty() {
         with_retry(|| app.tours.patch_round(caller, tour, &key, id, &patch)).await.map_err(Rejection::Refused)?;
@@ -301,8 +318,23 @@ fn read_times(
     SaleChange { settings, ..SaleChange::default() }
 }
 
+fn explain_refusal(problem: &Problem, tour: &TourStatus) -> Option<RoundRefusal> {
+    if problem.detail().contains(ROUND_CLASH_REASON) {
+        let is_other = |it: &RoundStatus| problem.detail().ends_with(&it.round.to_string());
+        return Some(RoundRefusal { text: "round-clash", other: Some(tour.rounds.iter().position(is_other)?) });
+    }
+    Some(RoundRefusal { text: refusal_text(problem)?, other: None })
+}
+
 fn refusal_text(problem: &Problem) -> Option<&'static str> {
+    match problem.code() {
+        Code::InUse => return Some("round-joined"),
+        Code::NoSuchShowtime => return Some("round-gone"),
+        _ => {}
+    }
     match problem.field()? {
+        "roundId" => Some("round-only"),
+        "opensAt" if problem.detail().contains(ROUND_TOO_LATE_REASON) => Some("round-too-late"),
         "maxSeatsPerBuyer" => Some("ballot-keeps-limit"),
         "beacon" | "method" | "opensAt" | "prequeueAt" | "closesAt" => Some("round-times-refused"),
         _ => None,
@@ -318,6 +350,7 @@ async fn respond(
     saved: Result<(), Rejection>,
 ) -> Result<Response, Problem> {
     match saved {
+        Ok(()) if part == Part::Removal => visit.redirect(&format!("{}?done=round-removed", path_of(tour)), None, None),
         Ok(()) => visit.redirect(&format!("{}?done=rounds", path_of(tour)), None, None),
         Err(rejection) => render(tour, caller, visit, Some(Unsaved { part, form, rejection }), None).await,
     }
@@ -335,13 +368,12 @@ async fn render(
     let (first_round, event) = with_retry(|| app.access_codes.reload_own_sale(caller, tour.first_round())).await?;
     let state = status.tour().ok_or_else(|| Problem::internal("a round has no tour"))?;
     let zone = VenueTimeZone::of(tour_zone(&status));
-    let mut parts = vec![(Part::NewRound, Vec::new())];
+    let (_, shared) = read_round(&app, caller, tour, tour.first_round()).await?;
+    let last_start = status.tour_dates().last().map(|(date, _)| date.starts_at);
+    let mut parts = vec![(Part::NewRound, Vec::new()), (Part::Limit, limit_fields(&shared))];
     let mut rounds = Vec::new();
     for it in &state.rounds {
         let (view, round) = read_round(&app, caller, tour, it.round).await?;
-        if it.round == tour.first_round() {
-            parts.push((Part::Limit, limit_fields(&round)));
-        }
         parts.push((Part::Round(it.round), round_fields(it.round, &view, &round, &zone)));
         rounds.push(RoundRow {
             round: it.round.to_string(),
@@ -349,6 +381,9 @@ async fn render(
             state: it.state.as_str(),
             is_ahead: is_ahead(it),
             is_ballot: it.ballot.is_some(),
+            is_removable: view.is_removable,
+            opens_too_late: is_ahead(it) && last_start.is_some_and(|start| it.opens_at >= Some(start)),
+            taken: it.taken,
             entry: requirements_view(&app, &it.gate),
         });
     }
@@ -376,7 +411,7 @@ async fn render(
         Some(Rejection::Refused(problem)) => {
             if let Err(problem) = visit.note_conflict(problem) {
                 code = problem.status();
-                refusal = refusal_text(&problem);
+                refusal = explain_refusal(&problem, state);
                 notice = error_notice(&problem).filter(|_| refusal.is_none());
             }
         }
@@ -388,10 +423,23 @@ async fn render(
         forms,
         zone: tour_zone(&status).unwrap_or("UTC").to_owned(),
         has_limit: state.limit.seats_max.is_some(),
+        lower_limits: lower_limits(&status),
         can_add: rounds.len() < TOUR_ROUNDS_MAX,
         rounds,
         refusal,
     };
     let settings = FrameSettings { heading: Some(event.seller.clone()), notice, ..FrameSettings::default() };
     visit.render(code, view, settings).await
+}
+
+/// The dates on sale whose own limit is below the tour's.
+fn lower_limits(status: &Status) -> Vec<DateLimit> {
+    let limit = status.tour().and_then(|tour| tour.limit.seats_max);
+    let lower = status.tour_dates().filter(|(_, date)| Some(date.seats_per_buyer_max) < limit);
+    let limits = lower.map(|(listed, date)| DateLimit {
+        showtime: date.showtime.to_string(),
+        starts_at: moment(listed.starts_at, listed.venue.time_zone.as_deref()),
+        max: date.seats_per_buyer_max,
+    });
+    limits.collect()
 }

@@ -1,5 +1,6 @@
 //! The figures of a tour's dates, for its dashboard.
 
+use super::round_cap::cap_view;
 use super::stats::sale_stats;
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::problem::Problem;
@@ -8,8 +9,8 @@ use crate::services::AppState;
 use crate::tokens::Caller;
 use futures::{StreamExt, TryStreamExt, stream};
 use std::sync::Arc;
-use vestibule_engine::{ShowtimeId, ShowtimeState, Tier};
-use vestibule_web::views::{DateStats, SaleStatsView, TierStock, TourStats};
+use vestibule_engine::{RoundStatus, Shortage, ShowtimeId, ShowtimeState, Tier};
+use vestibule_web::views::{DateStats, RoundStats, SaleStatsView, TierStock, TourStats};
 
 const CONCURRENCY: usize = 8;
 
@@ -25,7 +26,24 @@ pub(super) async fn load(
     let reads: Vec<_> = published.map(|date| load_date(app, caller, event, date.showtime, date.state)).collect();
     let (dates, showtimes): (Vec<DateStats>, Vec<_>) = stream::iter(reads).buffered(CONCURRENCY).try_collect().await?;
     let has_one_currency = dates.windows(2).all(|it| it[0].figures.paid.currency == it[1].figures.paid.currency);
-    Ok((TourStats { has_one_currency: has_one_currency && !dates.is_empty(), dates }, showtimes))
+    let stats = TourStats {
+        has_one_currency: has_one_currency && !dates.is_empty(),
+        dates,
+        rounds: status.tour().into_iter().flat_map(|tour| &tour.rounds).map(round_stats).collect(),
+        has_reached_cap: status.sale.supply.shortage == Some(Shortage::CapReached),
+        shortfall: status.sale.supply.shortfall,
+    };
+    Ok((stats, showtimes))
+}
+
+fn round_stats(round: &RoundStatus) -> RoundStats {
+    RoundStats {
+        round: round.round.to_string(),
+        name: round.name.clone(),
+        state: round.state.as_str(),
+        taken: round.taken,
+        cap: round.cap.map(cap_view),
+    }
 }
 
 /// Replaces the seats and the money in a round's figures with the sums over all dates.

@@ -132,6 +132,8 @@ pub(crate) struct RoundPlan {
     pub(crate) gate: Gate,
     /// For a ballot, how long a winner has to choose.
     pub(crate) ballot_turn: Option<vestibule_engine::Millis>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) cap: Option<vestibule_engine::RoundCap>,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]

@@ -22,7 +22,7 @@ impl RoundPlan {
         change.beacon_round.get_or_insert_with(|| Some(crate::drand::default_round()));
         let sale = change.round_patch(&defaults)?.apply(&defaults);
         let gate = Gate { admits: SaleAudience::Confirmed, needs_work: false };
-        Ok(Self { name, sale, gate, ballot_turn: Some(turn) })
+        Ok(Self { name, sale, gate, ballot_turn: Some(turn), cap: None })
     }
 }
 

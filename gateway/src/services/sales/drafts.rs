@@ -22,7 +22,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::RunningTime;
 use crate::common::{audit_notes, time_zones};
 use crate::services::catalogue::events::check_event_details;
-use crate::services::context::jobs::{Publication, TourPlan};
+use crate::services::context::jobs::Publication;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::{Caller, Organiser};
@@ -257,7 +257,9 @@ impl SalesService {
             return Err(PublishBlocker::MissingVenue.to_error());
         };
         organiser.require_owner(layout.organisation)?;
-        options.tour.plan().map(TourPlan::validate).transpose()?;
+        if let Some(plan) = options.tour.plan() {
+            plan.validate(&self.ctx).await?;
+        }
         let tour = options.tour.joined(outline.original, options.overlaps.as_ref());
         if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !options.opens_now && tour.is_none()) {
             return Err(ServiceError::OpeningPassed(at));

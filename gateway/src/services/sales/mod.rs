@@ -32,6 +32,7 @@ pub(super) mod queue_control;
 pub(super) mod relocation;
 mod replacement;
 pub(super) mod reschedule;
+mod round_defaults;
 pub(super) mod sale_settings;
 mod service;
 mod settings;

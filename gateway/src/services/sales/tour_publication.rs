@@ -3,14 +3,15 @@
 use super::draw_secret::generate_draw_secret;
 use super::expected_demand::reservation_end;
 use super::overlap::OverlapResolution;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::check_name;
 use crate::services::context::Context;
 use crate::services::context::jobs::{RoundPlan, TourPlan};
-use std::collections::BTreeSet;
+use vestibule_cluster::CallError;
 use vestibule_engine::{
-    ChangeTour, NewRound, OrganisationId, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourChange, TourId,
-    TourTarget,
+    CappedRound, ChangeTour, NewRound, OrganisationId, RoundCap, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp,
+    TourChange, TourId, TourTarget, check_openings,
 };
 
 /// Whether new dates share a queue.
@@ -43,16 +44,16 @@ impl TourChoice {
 }
 
 impl RoundPlan {
-    pub(super) fn with_secret(&self, draw_secret: [u8; 32]) -> NewRound {
+    pub(super) fn with_secret(&self, draw_secret: [u8; 32]) -> CappedRound {
         let mut round = NewRound::new(self.name.clone(), self.sale.clone(), self.gate.clone(), draw_secret);
         round.ballot_turn = self.ballot_turn;
-        round
+        CappedRound { round, cap: self.cap }
     }
 }
 
 impl TourPlan {
     /// A stored job must not be refused later.
-    pub(super) fn validate(&self) -> Result<(), ServiceError> {
+    pub(super) async fn validate(&self, ctx: &Context) -> Result<(), ServiceError> {
         if !(1..=TOUR_ROUNDS_MAX).contains(&self.rounds.len()) {
             return Err(out_of_bounds("rounds", format!("expected 1 to {TOUR_ROUNDS_MAX} rounds")));
         }
@@ -61,8 +62,15 @@ impl TourPlan {
         if self.rounds.iter().any(|round| round.ballot_turn.is_some()) {
             self.limit.require_for_ballot()?;
         }
-        check_openings(self.rounds.iter().map(|round| round.sale.opens_at))?;
-        Ok(self.rounds.iter().try_for_each(|round| round.with_secret([0; 32]).validate())?)
+        let rounds = Vec::from_iter(self.rounds.iter().map(|round| round.with_secret([0; 32]).round));
+        check_openings(&rounds)?;
+        rounds.iter().try_for_each(NewRound::validate)?;
+        let caps = Vec::from_iter(self.rounds.iter().filter_map(|round| round.cap));
+        caps.iter().try_for_each(RoundCap::validate)?;
+        if !caps.is_empty() && !ctx.level.supports(Feature::RoundCaps).await? {
+            return Err(CallError::Upgrading.into());
+        }
+        Ok(())
     }
 
     /// Until when the tour keeps a dedicated group.
@@ -77,18 +85,9 @@ impl TourPlan {
     /// Creates the tour and its rounds in their shard. Idempotent.
     pub(super) async fn create(&self, ctx: &Context, tour: TourId, owner: OrganisationId) -> Result<(), ServiceError> {
         let rounds = self.rounds.iter().map(|round| round.with_secret(generate_draw_secret(ctx))).collect();
-        let create = ChangeTour { tour, change: TourChange::Create(owner, self.limit, rounds) };
+        let create = ChangeTour { tour, change: TourChange::create(owner, self.limit, rounds) };
         ctx.cluster.shard_idempotent(tour.group(), ShardCommand::ChangeTour(Box::new(create))).await?.outcome()?;
         (0..).zip(&self.rounds).for_each(|(index, _)| ctx.cache.record_created(tour.round(index)));
         Ok(())
     }
-}
-
-/// Of two rounds that open together, one would end at once.
-pub(super) fn check_openings(all: impl Iterator<Item = Option<Timestamp>>) -> Result<(), ServiceError> {
-    let mut seen = BTreeSet::new();
-    if all.flatten().all(|at| seen.insert(at)) {
-        return Ok(());
-    }
-    Err(out_of_bounds("opensAt", "another round opens at the same time"))
 }

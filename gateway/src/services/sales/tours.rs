@@ -4,7 +4,6 @@ use super::draw_secret::generate_draw_secret;
 use super::expected_demand::{ExpectedDemand, extend_tour_reservation};
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
-use super::tour_publication::check_openings;
 use crate::cache::Status;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_event, no_such_showtime, out_of_bounds};
@@ -18,9 +17,8 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    ChangeTour, CreateTour, EventId, FirstCommand, GetTours, Outcome, Patch, RoundStatus, RoundValue, Sale, SalePatch,
-    SettingValue, SettingsChange, SettingsView, ShardCommand, ShowtimeId, ShowtimeSettings, Timestamp, TourChange,
-    TourId,
+    ChangeTour, CreateTour, EventId, FirstCommand, GetTours, Outcome, Patch, RoundValue, Sale, SalePatch, SettingValue,
+    SettingsChange, SettingsView, ShardCommand, ShowtimeId, ShowtimeSettings, TourChange, TourId,
 };
 
 /// Creates and changes tours.
@@ -41,6 +39,17 @@ impl SaleChange {
         self.patch(before)
     }
 
+    /// The same for a round that exists, whose settings were read.
+    pub(crate) fn round_settings_patch(self, read: &ShowtimeSettings) -> Result<Patch<SettingValue>, ServiceError> {
+        // The beacon's round follows the opening, so a change of one depends on the other.
+        let expected = match (self.settings.opens_at, &self.beacon_round) {
+            (Some(_), None) => vec![SettingValue::Beacon(read.beacon.clone())],
+            (None, Some(Some(_))) => vec![SettingValue::OpensAt(read.opens_at)],
+            _ => Vec::new(),
+        };
+        Ok(Patch { values: SettingValue::of_sale_patch(&self.round_patch(&read.sale())?), expected })
+    }
+
     /// Refuses the settings that a tour's new date takes from the rounds.
     pub(super) fn check_for_tour_date(&self) -> Result<(), ServiceError> {
         if self.settings.clone().take_queue_part() != SalePatch::default() || self.beacon_round.is_some() {
@@ -49,15 +58,6 @@ impl SaleChange {
         }
         Ok(())
     }
-}
-
-fn check_opening(
-    status: &Status,
-    opens_at: Option<Timestamp>,
-    is_other: impl Fn(&RoundStatus) -> bool,
-) -> Result<(), ServiceError> {
-    let mut others = status.tour().into_iter().flat_map(|tour| &tour.rounds).filter(|it| is_other(it));
-    others.try_for_each(|other| check_openings([other.opens_at, opens_at].into_iter()))
 }
 
 impl TourService {
@@ -107,7 +107,7 @@ impl TourService {
         let organiser = caller.organiser()?;
         let entry = self.ctx.find_event(event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         organiser.require_owner(entry.organisation)?;
-        plan.validate()?;
+        plan.validate(&self.ctx).await?;
         plan.rounds.iter().try_for_each(|round| self.sales.queue.check_provider(&round.gate))?;
 
         let dedicated_until = demand.is_hot().then(|| plan.dedicated_until(self.ctx.clock.now()));
@@ -170,10 +170,7 @@ impl TourService {
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         check_name("name", &round.name)?;
         self.sales.queue.check_provider(&round.gate)?;
-        // A retry finds its own round.
-        let is_other = |it: &RoundStatus| it.name != round.name;
-        check_opening(&self.get_own_tour(caller, tour).await?, round.sale.opens_at, is_other)?;
-        let change = TourChange::AddRound(round.with_secret(generate_draw_secret(&self.ctx)));
+        let change = TourChange::add_round(round.with_secret(generate_draw_secret(&self.ctx)));
         let applied = self.change_tour(caller, tour, key, change).await?;
         let written = applied.into_write_result(None, |outcome| match outcome {
             Outcome::ShowtimeCreated { showtime, .. } => Ok(showtime),
@@ -182,6 +179,18 @@ impl TourService {
         self.ctx.cache.record_created(written.value);
         extend_tour_reservation(&self.sales, tour, round.sale.opens_at).await;
         Ok(written)
+    }
+
+    /// Removes a round that nobody has joined.
+    pub(crate) async fn remove_round(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        key: &IdempotencyKey,
+        round: ShowtimeId,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let applied = self.change_tour(caller, tour, key, TourChange::RemoveRound(round.own_queue())).await?;
+        applied.into_write_result(None, |_| Ok(()))
     }
 
     /// Changes a round's method, times, pace or beacon.
@@ -193,29 +202,9 @@ impl TourService {
         change: SaleChange,
     ) -> Result<WriteResult<Box<Sale>>, ServiceError> {
         let read = self.sales.get_settings(caller, id).await?;
-        let patch = self.round_sale_patch(caller, id, change, &read.settings).await?;
+        let patch = change.round_settings_patch(&read.settings)?;
         let written = self.sales.patch_settings(caller, id, key, patch).await?;
         Ok(written.map(|view| Box::new(view.settings.sale())))
-    }
-
-    /// Checks a change of a round's method, times, pace or beacon, and builds its patch.
-    pub(crate) async fn round_sale_patch(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        change: SaleChange,
-        read: &ShowtimeSettings,
-    ) -> Result<Patch<SettingValue>, ServiceError> {
-        let status = self.sales.queue.get_own_gated(caller, id).await?.status_now().await?;
-        // The beacon's round follows the opening, so a change of one depends on the other.
-        let expected = match (change.settings.opens_at, &change.beacon_round) {
-            (Some(_), None) => vec![SettingValue::Beacon(read.beacon.clone())],
-            (None, Some(Some(_))) => vec![SettingValue::OpensAt(read.opens_at)],
-            _ => Vec::new(),
-        };
-        let patch = change.round_patch(&read.sale())?;
-        check_opening(&status, patch.opens_at.flatten(), |it| it.round != id)?;
-        Ok(Patch { values: SettingValue::of_sale_patch(&patch), expected })
     }
 
     pub(super) async fn change_tour(
