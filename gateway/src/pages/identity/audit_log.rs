@@ -50,7 +50,7 @@ const CATEGORIES: [(&str, &str); 3] = [
         "events",
         "event draft publish move prices cancel-show sale queue message block unblock code area entry room room-secret \
          room-run room-delete ticket-types promo-code other-dates phases entry-days correct-plan release-code \
-         revoke-code shared-code tour round",
+         revoke-code shared-code tour round round-remove",
     ),
     (
         "team",

@@ -179,6 +179,11 @@ async fn sample(it: &Performance, path: &str) -> Option<Sample> {
             url = format!("/tours/{}", Tour::open(world).await.id);
             each(json!({"limitByAddress": false, "maxSeatsPerBuyer": 6}))
         }
+        "/tours/{tour}/rounds/{showtime}" => {
+            let tour = Tour::open(world).await;
+            url = format!("/tours/{}/rounds/{}", tour.id, tour.rounds[0]);
+            each(json!({"name": "Fans", "cap": {"percent": 20}}))
+        }
         "/venues/{venue}" => each(json!({"name": "Globe", "address": "1 Bankside", "timeZone": "Europe/Dublin"})),
         "/webhook-endpoints/{endpoint}" => {
             let endpoint = json!({"url": "https://shop.example/old", "events": ["*"]});

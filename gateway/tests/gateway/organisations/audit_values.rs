@@ -182,7 +182,9 @@ async fn sample(it: &Performance, path: &str) -> Option<(String, Value, &'static
         "/tours/{tour}" => {
             (Null, json!({"limitByAddress": false, "maxSeatsPerBuyer": 6}), "limit-by-address|on|off; per-buyer|4|6")
         }
-        "/tours/{tour}/rounds/{showtime}" => (Null, json!({"name": "Draw"}), "name|Ballot|Draw"),
+        "/tours/{tour}/rounds/{showtime}" => {
+            (Null, json!({"name": "Draw", "cap": {"percent": 20}}), "name|Ballot|Draw; cap||20%")
+        }
         "/tours/{tour}/rounds/{showtime}/ballot" => (Null, json!({"turnSeconds": 10_800}), "ballot-turn|7200|10800"),
         "/venues/{venue}" => (
             json!({"name": "Rose", "city": "Cork", "timeZone": "Europe/London"}),

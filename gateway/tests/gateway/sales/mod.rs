@@ -17,6 +17,7 @@ mod readiness;
 mod readiness_links;
 mod replacements;
 mod round_queues;
+mod rounds;
 pub(crate) mod runs;
 mod sale_phases;
 mod same_sale;

@@ -4,9 +4,10 @@
 use super::context::PlannerContext;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
+use crate::pages::organiser::round_cap::parse_cap;
 use crate::pages::shared::form::Form;
-use crate::services::{BALLOT_TURN_DEFAULT, RoundPlan, SUGGESTED_PREQUEUE_LEAD, SaleChange, TourChoice, TourPlan};
-use vestibule_engine::{Gate, Method, Sale, SaleAudience, SalePatch, ShowtimeId, Timestamp, TourId, TourLimit};
+use crate::services::{BALLOT_TURN_DEFAULT, RoundPlan, SaleChange, TourChoice, TourPlan};
+use vestibule_engine::{Method, RoundCap, SalePatch, ShowtimeId, Timestamp, TourId, TourLimit};
 use vestibule_web::Words;
 use vestibule_web::views::{PlannerFieldError, ReviewStep};
 
@@ -47,29 +48,37 @@ pub(super) async fn parse_choice(
     if !(form.has("together") || has_first_round && can_have_rounds(context)) {
         return Ok(TourChoice::Separate);
     }
-    let sale = Sale { closes_at: None, waitlist: false, ..context.outline.sale.clone() };
+    let sale = &context.outline.sale;
     let has_total = form.has("together") || form.has("ballot");
     let limit = TourLimit {
         seats_max: has_total.then_some(sale.seats_per_buyer_max),
         counts_addresses: !context.outline.ignores_addresses,
     };
-    let general = if has_first_round { parse_general_sale(context, form, &sale, errors)? } else { None };
-    let general = general.map(|sale| open_round(words.word("round-general"), sale));
-    let mut first = open_round(String::new(), sale);
+    let mut first = RoundPlan::of_draft(String::new(), sale);
     if form.has("ballot") {
         match first.sale.opens_at.filter(|at| *at > context.now && !form.has("presale")) {
             Some(draw_at) => first = ballot(form, words.word("ballot"), draw_at)?,
             None => drop(errors.insert("ballot".to_owned(), PlannerFieldError::Order)),
         }
     } else if form.has("presale") {
-        first.name = words.word("round-presale");
-        first.gate.admits = SaleAudience::Invited;
+        first = RoundPlan::presale(words.word("round-presale"), sale);
+    }
+    let mut general = None;
+    if has_first_round {
+        first.cap = parse_first_cap(form, errors);
+        if let Some(opens_at) = parse_general_opening(context, form, errors) {
+            general = Some(RoundPlan::general_sale(words.word("round-general"), sale, opens_at)?);
+        }
     }
     Ok(TourChoice::New(TourPlan { limit, rounds: [first].into_iter().chain(general).collect() }))
 }
 
-fn open_round(name: String, sale: Sale) -> RoundPlan {
-    RoundPlan { name, sale, gate: Gate::default(), ballot_turn: None }
+fn parse_first_cap(form: &Form, errors: &mut PlannerErrors) -> Option<RoundCap> {
+    let cap = parse_cap(form.text("cap"), form.text("unit"));
+    if cap.is_none() && !form.text("cap").is_empty() {
+        errors.insert("cap".to_owned(), PlannerFieldError::Number);
+    }
+    cap
 }
 
 /// People can enter at once.
@@ -77,27 +86,6 @@ fn ballot(form: &Form, name: String, draw_at: Timestamp) -> Result<RoundPlan, Pr
     let settings = SalePatch { opens_at: Some(Some(draw_at)), ..SalePatch::default() };
     let beacon_round = form.has("private-draw").then_some(None);
     Ok(RoundPlan::ballot(name, SaleChange { settings, beacon_round, ..SaleChange::default() }, BALLOT_TURN_DEFAULT)?)
-}
-
-/// The general sale has the draft's pace, and always a draw. Buyers can join it as long before its opening as the presale.
-fn parse_general_sale(
-    context: &PlannerContext,
-    form: &Form,
-    presale: &Sale,
-    errors: &mut PlannerErrors,
-) -> Result<Option<Sale>, Problem> {
-    let Some(opens_at) = parse_general_opening(context, form, errors) else { return Ok(None) };
-    let lead = match (presale.prequeue_at, presale.opens_at) {
-        (Some(joins), Some(opens)) => (opens - joins).0,
-        _ => SUGGESTED_PREQUEUE_LEAD.0,
-    };
-    let settings = SalePatch {
-        method: Some(Method::Draw),
-        prequeue_at: Some(Some(Timestamp(opens_at.0.saturating_sub(lead)))),
-        opens_at: Some(Some(opens_at)),
-        ..SalePatch::default()
-    };
-    Ok(Some(SaleChange { settings, ..SaleChange::default() }.round_patch(presale)?.apply(presale)))
 }
 
 pub(super) fn parse_general_opening(
