@@ -6,12 +6,13 @@ use vestibule_web::views::{
     Console, Readiness, RowReadiness, RowWarning, ShowtimeListPage, WarningDate, WarningMessage, WarningView,
 };
 
-const CODES: [&str; 12] = [
+const CODES: [&str; 13] = [
     "no_payment_method",
     "no_access_codes",
     "no_general_sale",
     "beacon_unreachable",
     "no_email",
+    "no_wheelchair_requests",
     "late_codes",
     "shared_shard",
     "above_payment_limit",

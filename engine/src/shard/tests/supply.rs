@@ -113,7 +113,7 @@ fn staff_can_break_a_promise_and_the_supply_shows_it() {
         expect![[r#"
         21s org block A1 A2 A3 on=date1 => done
         supply round2                   => 1 promised, Promised
-        22s @1 pick A4 on=date1         => h1 of @1: A4, 5000 until 622s
+        22s @1 pick A4 on=date1         => h1 of @1: A4, 5000 until 922s
         supply round2                   => 1 held, 2 missing, InBaskets
     "#]],
     );

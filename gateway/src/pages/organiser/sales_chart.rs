@@ -69,7 +69,9 @@ pub(super) async fn build_sales_chart(
     let end = sale.closes_at.or(sales.iter().map(|it| it.starts_at()).max()).unwrap_or(now).0.min(now.0 + DAY);
     let is_in_time = |at: &Timestamp| at.0 < end;
     let full_at = full_at.filter(is_in_time).map(|at| moment(at, zone));
-    let for_sale = figures.seats.saturating_sub(figures.blocked);
+    // A forecast ends where the queue runs out, which a cap or reserved seats put below the capacity.
+    let for_sale =
+        if full_at.is_some() { figures.sold + figures.unsold } else { figures.seats.saturating_sub(figures.blocked) };
     let mut course = SalesChart::draw(&moment(Timestamp(from), zone), step, &sold, for_sale, full_at);
     if let (Some(course), Some(calls), Some(line)) = (&mut course, calls, &figures.line) {
         let millis = |millis| i64::try_from(millis).unwrap_or(i64::MAX);

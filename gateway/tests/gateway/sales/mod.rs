@@ -22,6 +22,7 @@ pub(crate) mod runs;
 mod sale_phases;
 mod same_sale;
 mod selling_prices;
+mod supply;
 mod supply_pages;
 mod timetables;
 mod tour_pages;
