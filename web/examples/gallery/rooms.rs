@@ -39,6 +39,7 @@ fn add_queue_pages(samples: &mut Vec<Sample>) {
         if let Some(line) = sample.get_mut::<QueuePage>() {
             of_room(&mut line.show);
             line.prices.clear();
+            line.supply = None;
         } else if let Some(console) = sample.get_mut::<Console>() {
             of_room(&mut console.show);
             console.venue = None;
