@@ -10,7 +10,7 @@ use self::pricing::PricingCache;
 use super::broadcast::{Broadcaster, SEAT_MESSAGES_MAX};
 use super::forwards::relocated_from;
 use super::layout::Layout;
-use super::queue::{Queue, QueueData, Status};
+use super::queue::{QueueData, Status};
 use super::read_your_writes::{AWAIT_MAX, OwnWrites, SeatWrite};
 use super::seats::{RenderedSeats, Seats};
 use crate::common::error::ServiceError;
@@ -134,22 +134,27 @@ impl Showtime {
         Seating { map: &self.layout.map, index: &self.layout.index, prices }
     }
 
-    /// The showtime's queue. That of a tour's date shows the current round.
-    pub(crate) fn queue(self: &Arc<Self>) -> Queue {
-        Queue::Showtime(Arc::clone(self))
-    }
-
-    /// See [`Queue::status`].
+    /// See [`Queue::status`](super::Queue::status).
     pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, ServiceError> {
-        self.queue().status().await
+        let fetch = |consistency| {
+            let showtime = Arc::clone(self);
+            async move { showtime.fetch_status(consistency).await }
+        };
+        self.queue.status(fetch).await
     }
 
     /// Fetches the status with a linearizable read.
     pub(crate) fn status_now(&self) -> BoxFuture<'_, Result<Status, ServiceError>> {
-        Box::pin(self.queue.fetch_status(Some(self), Consistency::Linearizable))
+        Box::pin(self.fetch_status(Consistency::Linearizable))
     }
 
-    /// See [`Queue::record_change`].
+    pub(super) async fn fetch_status(&self, consistency: Consistency) -> Result<Status, ServiceError> {
+        let read = self.queue.read_status(consistency).await?;
+        self.refresh_terms_if_changed(&read.view, read.index).await?;
+        self.queue.store_status(read, Some(self.starts_at())).await
+    }
+
+    /// See [`Queue::record_change`](super::Queue::record_change).
     pub(crate) fn record_change(&self, index: u64) {
         self.queue.record_change(index);
     }

@@ -9,8 +9,8 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{GetRoomOfRun, RoomId, RoomRecord, Timestamp};
 
 pub(crate) struct RoomRun {
-    pub(super) queue: QueueData,
-    pub(super) room: RoomId,
+    pub(in crate::cache) queue: QueueData,
+    pub(in crate::cache) room: RoomId,
     details: Mutex<RunDetails>,
     is_behind_proxy: AtomicBool,
 }
@@ -50,7 +50,7 @@ impl RoomRun {
         self.is_behind_proxy.store(true, Ordering::Relaxed);
     }
 
-    pub(super) async fn read_schedule(&self, consistency: Consistency) -> Result<(), ServiceError> {
+    pub(in crate::cache) async fn read_schedule(&self, consistency: Consistency) -> Result<(), ServiceError> {
         let found = self.queue.cluster.ask(GetRoomOfRun(self.queue.id), consistency).await;
         self.queue.record_schedule_read();
         if let Some(room) = found? {

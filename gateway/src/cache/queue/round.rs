@@ -10,7 +10,7 @@ use vestibule_engine::{EventId, Millis, ShowtimeState, Timestamp, TourDate, Tour
 const UNDATED_TICKET_TTL: Millis = Millis::from_secs(30 * 24 * 60 * 60);
 
 pub(crate) struct Round {
-    pub(super) queue: QueueData,
+    pub(in crate::cache) queue: QueueData,
 }
 
 impl Round {
@@ -20,7 +20,7 @@ impl Round {
         Arc::new(Self { queue })
     }
 
-    pub(super) fn event(&self) -> Option<EventId> {
+    pub(in crate::cache) fn event(&self) -> Option<EventId> {
         self.queue.listing.lock().as_ref().map(|listing| listing.event)
     }
 
@@ -39,12 +39,12 @@ impl Round {
         current_dates(self.queue.listing.lock().as_deref()).next()?.venue.time_zone.clone()
     }
 
-    pub(super) fn ends_at(&self) -> Timestamp {
+    pub(in crate::cache) fn ends_at(&self) -> Timestamp {
         let last_start = current_dates(self.queue.listing.lock().as_deref()).next_back().map(|date| date.starts_at);
         last_start.unwrap_or_else(|| self.queue.clock.now() + UNDATED_TICKET_TTL)
     }
 
-    pub(super) async fn read_schedule(&self, consistency: Consistency) -> Result<(), ServiceError> {
+    pub(in crate::cache) async fn read_schedule(&self, consistency: Consistency) -> Result<(), ServiceError> {
         let listed = self.queue.read_listing(consistency).await;
         self.queue.record_schedule_read();
         listed

@@ -1,10 +1,8 @@
 //! The public status of a queue, and its cache.
 
-use super::{Queue, QueueData, waiting};
-use crate::cache::showtime::Showtime;
+use super::{QueueData, waiting};
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::shared_body::SharedBody;
-use futures::future::BoxFuture;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::time::Instant;
@@ -60,95 +58,88 @@ impl Status {
     }
 }
 
-impl Queue {
-    /// Returns the public status, at most slightly older than its TTL. Concurrent callers share one query. If the group
-    /// is unresponsive, returns the last status, which reports its [age](Status::stale_age).
-    pub(crate) async fn status(&self) -> Result<Status, ServiceError> {
-        let data = self.data();
-        let age_max = data.config.status_age_max;
-        let index_min = *data.index_min.lock();
-        let known = data.status.lock().clone();
-        let fetch = || {
-            let queue = self.clone();
-            async move { queue.fetch_status(Consistency::AppliedMin(index_min)).await }
-        };
+/// A group's answer, from which a [`Status`] is built.
+pub(in crate::cache) struct StatusRead {
+    pub(in crate::cache) view: ShowtimeView,
+    sale: SaleStatus,
+    history: u64,
+    /// The log index that it reflects.
+    pub(in crate::cache) index: u64,
+}
+
+impl QueueData {
+    /// Returns the cached status, and calls `fetch` if it is old and no fetch is running.
+    pub(in crate::cache) async fn status<F>(&self, fetch: impl FnOnce(Consistency) -> F) -> Result<Status, ServiceError>
+    where
+        F: Future<Output = Result<Status, ServiceError>> + Send + 'static,
+    {
+        let age_max = self.config.status_age_max;
+        let index_min = *self.index_min.lock();
+        let known = self.status.lock().clone();
+        let fetch = || fetch(Consistency::AppliedMin(index_min));
         if let Some(status) = &known {
             let age = status.fetched_at.elapsed();
             let is_current = status.index >= index_min;
             if is_current && age < age_max {
                 return Ok(status.clone());
             }
-            if data.cluster.is_silent(self.group()) {
+            if self.cluster.is_silent(self.id.group()) {
                 return Ok(status.clone().into_fallback(age_max));
             }
             if is_current && age < age_max * STALE_FACTOR {
-                drop(data.fetching.start(index_min, fetch));
+                drop(self.fetching.start(index_min, fetch));
                 return Ok(status.clone());
             }
         }
-        match (data.fetching.join(index_min, fetch).await, known) {
+        match (self.fetching.join(index_min, fetch).await, known) {
             (Err(error), Some(status)) if error.is_server_error() => Ok(status.into_fallback(age_max)),
             (fetched, _) => fetched,
         }
     }
 
-    /// Whether the group has answered with a status within this time.
-    pub(crate) fn had_status_within(&self, span: Duration) -> bool {
-        self.data().status.lock().as_ref().is_some_and(|status| status.fetched_at.elapsed() < span)
+    pub(in crate::cache) fn had_status_within(&self, span: Duration) -> bool {
+        self.status.lock().as_ref().is_some_and(|status| status.fetched_at.elapsed() < span)
     }
 
-    /// The cached status body, if it is fresh. The status of a closed sale is returned only if `may_be_closed` agrees.
-    pub(crate) fn cached_status(&self, may_be_closed: impl FnOnce() -> bool) -> Option<SharedBody> {
-        let data = self.data();
-        let index_min = *data.index_min.lock();
-        let status = data.status.lock();
-        let is_fresh = |it: &&Status| it.index >= index_min && it.fetched_at.elapsed() < data.config.status_age_max;
+    pub(in crate::cache) fn cached_status(&self, may_be_closed: impl FnOnce() -> bool) -> Option<SharedBody> {
+        let index_min = *self.index_min.lock();
+        let status = self.status.lock();
+        let is_fresh = |it: &&Status| it.index >= index_min && it.fetched_at.elapsed() < self.config.status_age_max;
         let status = status.as_ref().filter(is_fresh)?;
         (status.view.state != QueueState::Closed || may_be_closed()).then(|| status.body.clone())
     }
 
-    /// Fetches the status with a linearizable read.
-    pub(crate) fn status_now(&self) -> BoxFuture<'_, Result<Status, ServiceError>> {
-        Box::pin(self.fetch_status(Consistency::Linearizable))
-    }
-
-    /// The queue's opening time, if an up-to-date status is cached and has one.
-    pub(crate) fn opens_at(&self) -> Option<Timestamp> {
-        let data = self.data();
-        let index_min = *data.index_min.lock();
-        let status = data.status.lock();
+    pub(in crate::cache) fn opens_at(&self) -> Option<Timestamp> {
+        let index_min = *self.index_min.lock();
+        let status = self.status.lock();
         status.as_ref().filter(|status| status.index >= index_min).and_then(|status| status.view.sale.opens_at)
     }
 
-    async fn fetch_status(&self, consistency: Consistency) -> Result<Status, ServiceError> {
-        self.data().fetch_status(self.showtime().map(Arc::as_ref), consistency).await
-    }
-}
-
-impl QueueData {
-    /// `showtime` is the performance or date that has this queue, if any.
-    pub(in crate::cache) async fn fetch_status(
-        &self,
-        showtime: Option<&Showtime>,
-        consistency: Consistency,
-    ) -> Result<Status, ServiceError> {
+    /// The first step of a fetch. A showtime refreshes its terms before the [second](Self::store_status).
+    pub(in crate::cache) async fn read_status(&self, consistency: Consistency) -> Result<StatusRead, ServiceError> {
         let found = self.cluster.public_status(self.id, self.clock.now(), consistency);
         let (found, history) = futures::join!(found, self.events.history());
         let (PublicStatus { view, mut sale, .. }, position) = found?.ok_or_else(no_such_showtime)?;
         // Every page and API response announces the phases of this status, so it omits those that nobody can buy in.
         let is_closed = view.state == QueueState::Closed;
         sale.phases.retain(|it| !is_closed && view.sale.closes_at.is_none_or(|end| it.starts_at < end));
-        if let Some(showtime) = showtime {
-            showtime.refresh_terms_if_changed(&view, position.index).await?;
-        }
-        let draw_seed = self.draw_seed(&view, history, position.index).await?;
-        let details_version = waiting::details_version(&view, &sale, history, showtime);
+        Ok(StatusRead { view, sale, history, index: position.index })
+    }
+
+    /// Builds a status and caches it. `starts_at` is the start of a performance or a date: other queues have none.
+    pub(in crate::cache) async fn store_status(
+        &self,
+        StatusRead { view, sale, history, index }: StatusRead,
+        starts_at: Option<Timestamp>,
+    ) -> Result<Status, ServiceError> {
+        let draw_seed = self.draw_seed(&view, history, index).await?;
+        let details_version = waiting::details_version(&view, &sale, history, starts_at);
         let terms_version = waiting::terms_version(&view, &sale);
         let listing = self.listing_for(&sale).await;
         let tour = sale.tour.as_deref().zip(listing.as_deref()).map(|(tour, listing)| TourBody::new(tour, listing));
         let mut body = QueueStatusBody::new(&view, &sale, history, draw_seed, details_version, terms_version);
         body.tour = tour;
-        let is_room = showtime.is_none() && !view.showtime.is_round();
+        let is_room = starts_at.is_none() && !view.showtime.is_round();
         if is_room {
             body.supply = None;
         }
@@ -162,14 +153,14 @@ impl QueueData {
             details_version,
             terms_version,
             draw_seed,
-            index: position.index,
+            index,
             fetched_at: Instant::now(),
             stale_age: None,
             tour_view: Arc::default(),
         };
         let mut index_min = self.index_min.lock();
-        if position.index >= *index_min {
-            *index_min = position.index;
+        if index >= *index_min {
+            *index_min = index;
             *self.status.lock() = Some(status.clone());
         }
         Ok(status)

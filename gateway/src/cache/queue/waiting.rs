@@ -1,9 +1,8 @@
 //! The parts of the public status that let a browser wait without loading its page again.
 
 use super::QueueData;
-use crate::cache::showtime::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
-use vestibule_engine::{GetDraw, SaleStatus, Shortage, ShowtimeView, codec, fingerprint};
+use vestibule_engine::{GetDraw, SaleStatus, Shortage, ShowtimeView, Timestamp, codec, fingerprint};
 
 impl QueueData {
     /// The seed of the draw, as of log index `index`. A draw always changes the state or the entrants, so only then is it read.
@@ -31,15 +30,15 @@ pub(super) fn details_version(
     view: &ShowtimeView,
     status: &SaleStatus,
     history: u64,
-    showtime: Option<&Showtime>,
+    starts_at: Option<Timestamp>,
 ) -> u32 {
     let sale = &view.sale;
-    let Some(showtime) = showtime else {
+    if starts_at.is_none() {
         // The script lists a tour's dates itself, so that neither a new date nor a sell-out reloads a page.
         return fingerprint(&[&codec::encode(&(history, sale.method, sale.admission.claim_ttl))]) as u32;
-    };
+    }
     let is_sold_out = status.supply.shortage == Some(Shortage::SoldOut);
-    let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, Some(showtime.starts_at()));
+    let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, starts_at);
     let stock = (is_sold_out, status.has_only_accessible, sale.waitlist.then_some(status.supply.open == 0));
     fingerprint(&[&codec::encode(&(history, terms, stock))]) as u32
 }

@@ -128,11 +128,7 @@ impl Showtime {
     }
 
     /// Refreshes the terms if this status, read at log index `index`, suggests that they changed.
-    pub(in crate::cache) async fn refresh_terms_if_changed(
-        &self,
-        view: &ShowtimeView,
-        index: u64,
-    ) -> Result<(), ServiceError> {
+    pub(super) async fn refresh_terms_if_changed(&self, view: &ShowtimeView, index: u64) -> Result<(), ServiceError> {
         let may_differ = {
             let copy = self.mutable.terms.lock();
             let known = &copy.value;
