@@ -3,8 +3,8 @@
 use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::views::{
-    BallotPage, BallotState, BallotStats, Checkout, Console, EventPage, Forms, LateMailing, Message, Order, OrderState,
-    PassTerm, PassTermsView, Planner, PlannerFieldError, ResalePage, SaleSchedule, Show,
+    BallotPage, BallotState, BallotStats, Chance, ChancesView, Checkout, Console, EventPage, Forms, LateMailing,
+    Message, Order, OrderState, PassTerm, PassTermsView, Planner, PlannerFieldError, ResalePage, SaleSchedule, Show,
 };
 
 const STATES: [(&str, BallotState); 13] = [
@@ -54,7 +54,9 @@ fn add_ballots(samples: &mut Vec<Sample>) {
             is_signed_in: index >= 4,
             ticket: (index >= 4).then(|| "ticket_13".to_owned()),
             place: (state == BallotState::Waiting).then_some(14_377),
-            chances: None,
+            chances: (state == BallotState::Waiting)
+                .then_some(ChancesView { chance: Chance::VeryUnlikely, tickets: 0 }),
+            takes_wheelchair_requests: true,
             message: (state == BallotState::Waiting)
                 .then(|| Message { text: "We’ve added a third date.".to_owned(), at: None }),
             has_withdrawn: state == BallotState::Open,

@@ -86,6 +86,8 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         });
         sample.frame.tour = tour(None);
     }
+    let in_ballot = tour(None).map(|it| Preserialised::new(TourView { is_ballot: true, ..TourView::clone(&it) }));
+    copy_sample(samples, "tour-choose-2", "tour-choose-ballot").frame.tour = in_ballot;
     let seats = copy_sample(samples, "seats", "tour-seats");
     seats.frame.tour = tour(None);
     seats.view::<Seats>().round = Some(PRESALE.to_owned());

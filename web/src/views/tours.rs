@@ -21,6 +21,7 @@ pub struct BallotPage {
     /// A waiting entrant's place among the `entries`.
     pub place: Option<u64>,
     pub chances: Option<super::ChancesView>,
+    pub takes_wheelchair_requests: bool,
     pub message: Option<super::Message>,
     /// Whether the visitor withdrew before the draw.
     pub has_withdrawn: bool,

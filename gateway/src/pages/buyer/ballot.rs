@@ -1,7 +1,7 @@
 //! The page of a ballot. It replaces the queue page, because entrants close it and get emails.
 
 use crate::http::problem::Problem;
-use crate::pages::shared::chances::chances_view;
+use crate::pages::shared::chances::{chances_view, supply_view};
 use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::showtime_context::{QueueContext, path_of, stale_notice};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
@@ -76,6 +76,7 @@ pub(super) async fn render(
         place: waiting.and_then(|it| it.ahead).map(|ahead| (ballot.invited + ahead.max(1)).min(status.entries())),
         chances: waiting.and_then(|ticket| chances_view(status, ticket)),
         message: status.view.message.clone().map(|text| Message { text, at: None }),
+        takes_wheelchair_requests: supply_view(status).takes_wheelchair_requests,
         has_withdrawn: latest.is_some_and(may_return),
         claim_by: ticket.and_then(|ticket| ticket.claim_by).map(|at| context.moment(at)),
     };
