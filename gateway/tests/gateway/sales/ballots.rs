@@ -10,36 +10,53 @@ use crate::support::tour::{IN_AN_HOUR, Tour};
 use serde_json::{Value, json};
 use vestibule_engine::{ExactAddress, RequestId, StaffCommand, Suppression};
 
-const ENTRANTS: [&str; 3] = ["ann@example.org", "bob@example.org", "cy@example.org"];
+pub(super) const ENTRANTS: [&str; 3] = ["ann@example.org", "bob@example.org", "cy@example.org"];
 
 /// Three people have entered a ballot that is drawn in an hour. Only five standing places of the first date are on sale,
 /// so one person is invited at a time.
 async fn entered<'a>(fixture: &RelayFixture, world: &'a World) -> Tour<'a> {
+    with_entrants(fixture, world).await.0
+}
+
+/// Like [`entered`], with the people in the order of [`ENTRANTS`].
+pub(super) async fn with_entrants<'a>(fixture: &RelayFixture, world: &'a World) -> (Tour<'a>, Vec<Person>) {
     let round = json!({"name": "Ballot", "ballot": {}, "sale": {"opensAt": IN_AN_HOUR, "beacon": null}});
     let tour = Tour::with_rounds(world, json!([round])).await;
     for date in 0..3 {
         tour.block_all(date).await;
     }
     tour.staff(&format!("PATCH /showtimes/{}/areas", tour.dates[0]), json!({"area": "Standing", "keptBack": 0})).await;
+    let mut people = Vec::new();
     for email in ENTRANTS {
-        let person = fixture.person(email).await;
-        world.ok(&person.token, &format!("POST /showtimes/{}/entry", tour.rounds[0]), json!({})).await;
-        tour.join(&person.token, &tour.dates[1]).await;
+        people.push(fixture.person(email).await);
     }
-    tour
+    for person in &people {
+        enter(&tour, person).await;
+    }
+    for (email, to) in fixture.expect_emails::<3>().await.iter().zip(ENTRANTS) {
+        assert_eq!(email.to, to);
+        assert_contains_all(&email.text, &["We’ve received your entry", "The draw takes place on Fri 20 November"]);
+    }
+    (tour, people)
 }
 
-fn ballot_path(tour: &Tour<'_>) -> String {
+/// Returns the entry's ticket.
+pub(super) async fn enter(tour: &Tour<'_>, person: &Person) -> String {
+    tour.world.ok(&person.token, &format!("POST /showtimes/{}/entry", tour.rounds[0]), json!({})).await;
+    tour.join(&person.token, &tour.dates[1]).await
+}
+
+pub(super) fn ballot_path(tour: &Tour<'_>) -> String {
     format!("/tours/{}/rounds/{}/ballot", tour.id, tour.rounds[0])
 }
 
 /// The entries, invited, unsent, undeliverable and purchases.
-async fn counts(tour: &Tour<'_>) -> String {
+pub(super) async fn counts(tour: &Tour<'_>) -> String {
     let ballot = tour.staff(&format!("GET {}", ballot_path(tour)), Value::Null).await;
     lines(&json!([ballot]), &["/entries", "/invited", "/unsent", "/undeliverable", "/purchases"]).remove(0)
 }
 
-async fn sign_in<'a>(world: &'a World, email: &str) -> Browser<'a> {
+pub(super) async fn sign_in<'a>(world: &'a World, email: &str) -> Browser<'a> {
     let mut browser = Browser::new(world);
     browser.open("/account/sign-in").await;
     submit(&mut browser, "/account/sign-in", &[("email", email), ("password", PASSWORD)]).await;

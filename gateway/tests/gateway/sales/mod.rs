@@ -2,6 +2,7 @@
 
 mod address_limit;
 pub(crate) mod amend;
+mod ballot_entrants;
 mod ballots;
 pub(crate) mod concurrent_edits;
 mod conditional_changes;
