@@ -40,10 +40,7 @@ pub struct Showtime {
     pub starts_at: ::core::option::Option<::prost_types::Timestamp>,
     /// Prices by category name.
     #[prost(btree_map = "string, message", tag = "6")]
-    pub prices: ::prost::alloc::collections::BTreeMap<
-        ::prost::alloc::string::String,
-        Money,
-    >,
+    pub prices: ::prost::alloc::collections::BTreeMap<::prost::alloc::string::String, Money>,
     #[prost(enumeration = "QueueState", tag = "7")]
     pub state: i32,
     /// Whether the organiser has cancelled the showtime.
@@ -74,10 +71,7 @@ pub struct TicketType {
     pub condition: ::prost::alloc::string::String,
     /// Prices by category name. The type is not offered in other categories.
     #[prost(btree_map = "string, message", tag = "4")]
-    pub prices: ::prost::alloc::collections::BTreeMap<
-        ::prost::alloc::string::String,
-        Money,
-    >,
+    pub prices: ::prost::alloc::collections::BTreeMap<::prost::alloc::string::String, Money>,
     /// How many tickets of this type an online order may have.
     #[prost(uint32, optional, tag = "5")]
     pub max_per_order: ::core::option::Option<u32>,
@@ -124,10 +118,7 @@ pub struct Phase {
     pub entry: ::core::option::Option<Entry>,
     /// The prices that change, by category name.
     #[prost(btree_map = "string, message", tag = "4")]
-    pub prices: ::prost::alloc::collections::BTreeMap<
-        ::prost::alloc::string::String,
-        Money,
-    >,
+    pub prices: ::prost::alloc::collections::BTreeMap<::prost::alloc::string::String, Money>,
     #[prost(uint32, optional, tag = "5")]
     pub max_seats_per_buyer: ::core::option::Option<u32>,
     /// How many buyers are called per minute.
@@ -178,6 +169,40 @@ pub struct Queue {
     /// How long to wait before polling again.
     #[prost(uint64, tag = "11")]
     pub refresh_interval_seconds: u64,
+    /// Unset for a room.
+    #[prost(message, optional, tag = "12")]
+    pub supply: ::core::option::Option<Supply>,
+    /// Set while a queue that sells seats is open or paused.
+    #[prost(message, optional, tag = "13")]
+    pub chances: ::core::option::Option<Chances>,
+}
+/// What a queue has left to sell. No place counts twice.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Supply {
+    /// The places that any buyer of this queue may take now.
+    #[prost(uint64, tag = "1")]
+    pub open: u64,
+    /// The places that would be open if all baskets and unpaid orders were released.
+    #[prost(uint64, tag = "2")]
+    pub held: u64,
+    /// The places that are kept for the winners of a ballot.
+    #[prost(uint64, tag = "3")]
+    pub promised: u64,
+    /// The free wheelchair spaces and companion seats that are not on general sale yet.
+    #[prost(uint64, tag = "4")]
+    pub reserved: u64,
+    #[prost(enumeration = "Shortage", tag = "5")]
+    pub shortage: i32,
+}
+/// Two queue positions that say who is likely to find tickets. Those between them are uncertain.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Chances {
+    /// The last position that is likely to find tickets, or 0 if there is none.
+    #[prost(uint64, tag = "1")]
+    pub likely_until: u64,
+    /// The first position that is very unlikely to find tickets. Unset while it is too early to say.
+    #[prost(uint64, optional, tag = "2")]
+    pub unlikely_from: ::core::option::Option<u64>,
 }
 /// Names a round or a date of a tour.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -250,6 +275,9 @@ pub struct TourDate {
     pub max_price: ::core::option::Option<Money>,
     #[prost(bool, tag = "10")]
     pub waitlist: bool,
+    /// Why the round has no available places on this date.
+    #[prost(enumeration = "Shortage", tag = "11")]
+    pub shortage: i32,
 }
 /// The availability of a price category.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -260,6 +288,9 @@ pub struct Availability {
     pub available: u32,
     #[prost(message, optional, tag = "3")]
     pub price: ::core::option::Option<Money>,
+    /// How many of the available places are wheelchair spaces and companion seats that are not on general sale yet.
+    #[prost(uint32, tag = "4")]
+    pub reserved: u32,
 }
 /// The proofs that a restricted sale requires.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -308,6 +339,11 @@ pub struct QueueTicket {
     /// A bearer token for this queue ticket only. JoinQueue returns it.
     #[prost(string, optional, tag = "9")]
     pub ticket_token: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(enumeration = "Chance", tag = "10")]
+    pub chance: i32,
+    /// Set with `chance`.
+    #[prost(message, optional, tag = "11")]
+    pub supply: ::core::option::Option<Supply>,
 }
 /// The right to hold seats.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -889,6 +925,92 @@ impl QueueState {
         }
     }
 }
+/// Why a queue has no open places.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Shortage {
+    /// Some places are open.
+    Unspecified = 0,
+    /// The tour has no date on sale.
+    NoDates = 1,
+    /// The free places are kept for the winners of a ballot.
+    Promised = 2,
+    /// The remaining places are held, and may come back.
+    InBaskets = 3,
+    /// The round has sold as many places as its cap allows.
+    CapReached = 4,
+    /// Only reserved wheelchair spaces and companion seats are left.
+    OnlyAccessible = 5,
+    SoldOut = 6,
+}
+impl Shortage {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "SHORTAGE_UNSPECIFIED",
+            Self::NoDates => "SHORTAGE_NO_DATES",
+            Self::Promised => "SHORTAGE_PROMISED",
+            Self::InBaskets => "SHORTAGE_IN_BASKETS",
+            Self::CapReached => "SHORTAGE_CAP_REACHED",
+            Self::OnlyAccessible => "SHORTAGE_ONLY_ACCESSIBLE",
+            Self::SoldOut => "SHORTAGE_SOLD_OUT",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "SHORTAGE_UNSPECIFIED" => Some(Self::Unspecified),
+            "SHORTAGE_NO_DATES" => Some(Self::NoDates),
+            "SHORTAGE_PROMISED" => Some(Self::Promised),
+            "SHORTAGE_IN_BASKETS" => Some(Self::InBaskets),
+            "SHORTAGE_CAP_REACHED" => Some(Self::CapReached),
+            "SHORTAGE_ONLY_ACCESSIBLE" => Some(Self::OnlyAccessible),
+            "SHORTAGE_SOLD_OUT" => Some(Self::SoldOut),
+            _ => None,
+        }
+    }
+}
+/// Whether tickets will be left at a waiting buyer's turn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Chance {
+    /// The buyer does not wait in a queue that sells seats.
+    Unspecified = 0,
+    Likely = 1,
+    Uncertain = 2,
+    /// Too few people have bought for an estimate.
+    TooEarly = 3,
+    VeryUnlikely = 4,
+}
+impl Chance {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "CHANCE_UNSPECIFIED",
+            Self::Likely => "CHANCE_LIKELY",
+            Self::Uncertain => "CHANCE_UNCERTAIN",
+            Self::TooEarly => "CHANCE_TOO_EARLY",
+            Self::VeryUnlikely => "CHANCE_VERY_UNLIKELY",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "CHANCE_UNSPECIFIED" => Some(Self::Unspecified),
+            "CHANCE_LIKELY" => Some(Self::Likely),
+            "CHANCE_UNCERTAIN" => Some(Self::Uncertain),
+            "CHANCE_TOO_EARLY" => Some(Self::TooEarly),
+            "CHANCE_VERY_UNLIKELY" => Some(Self::VeryUnlikely),
+            _ => None,
+        }
+    }
+}
 /// The state of a queue ticket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -1133,7 +1255,7 @@ pub mod ticketing_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use,
+        clippy::double_must_use
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with TicketingServer.
@@ -1153,27 +1275,19 @@ pub mod ticketing_server {
         async fn list_ticket_types(
             &self,
             request: tonic::Request<super::ListTicketTypesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListTicketTypesResponse>,
-            tonic::Status,
-        >;
+        ) -> std::result::Result<tonic::Response<super::ListTicketTypesResponse>, tonic::Status>;
         /// Returns the current and upcoming phases of a sale, such as a presale and the general sale.
         async fn get_phases(
             &self,
             request: tonic::Request<super::GetPhasesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetPhasesResponse>,
-            tonic::Status,
-        >;
+        ) -> std::result::Result<tonic::Response<super::GetPhasesResponse>, tonic::Status>;
         /// Returns the public status of a queue.
         async fn get_queue(
             &self,
             request: tonic::Request<super::ShowtimeRequest>,
         ) -> std::result::Result<tonic::Response<super::Queue>, tonic::Status>;
         /// Server streaming response type for the WatchQueue method.
-        type WatchQueueStream: tonic::codegen::tokio_stream::Stream<
-                Item = std::result::Result<super::Queue, tonic::Status>,
-            >
+        type WatchQueueStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::Queue, tonic::Status>>
             + std::marker::Send
             + 'static;
         /// Sends the status now and after each change, at most once a second. A buyer counts as active while watching. The
@@ -1218,9 +1332,7 @@ pub mod ticketing_server {
             request: tonic::Request<super::SeatsRequest>,
         ) -> std::result::Result<tonic::Response<super::Seats>, tonic::Status>;
         /// Server streaming response type for the WatchSeats method.
-        type WatchSeatsStream: tonic::codegen::tokio_stream::Stream<
-                Item = std::result::Result<super::Seats, tonic::Status>,
-            >
+        type WatchSeatsStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::Seats, tonic::Status>>
             + std::marker::Send
             + 'static;
         /// Sends the same as GetSeats, and then the changes, at most once a second. Each second counts as one read for rate
@@ -1253,10 +1365,7 @@ pub mod ticketing_server {
         async fn quote_hold(
             &self,
             request: tonic::Request<super::QuoteHoldRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::QuoteHoldResponse>,
-            tonic::Status,
-        >;
+        ) -> std::result::Result<tonic::Response<super::QuoteHoldResponse>, tonic::Status>;
         /// Turns a hold into an order.
         async fn place_order(
             &self,
@@ -1316,10 +1425,7 @@ pub mod ticketing_server {
                 max_encoding_message_size: None,
             }
         }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
+        pub fn with_interceptor<F>(inner: T, interceptor: F) -> InterceptedService<Self, F>
         where
             F: tonic::service::Interceptor,
         {
@@ -1363,10 +1469,7 @@ pub mod ticketing_server {
         type Response = http::Response<tonic::body::Body>;
         type Error = std::convert::Infallible;
         type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
+        fn poll_ready(&mut self, _cx: &mut Context<'_>) -> Poll<std::result::Result<(), Self::Error>> {
             Poll::Ready(Ok(()))
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
@@ -1374,18 +1477,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/CreateGuest" => {
                     #[allow(non_camel_case_types)]
                     struct CreateGuestSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<()>
-                    for CreateGuestSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<()> for CreateGuestSvc<T> {
                         type Response = super::Guest;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
                         fn call(&mut self, request: tonic::Request<()>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::create_guest(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::create_guest(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1398,14 +1495,8 @@ pub mod ticketing_server {
                         let method = CreateGuestSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1414,23 +1505,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetShowtime" => {
                     #[allow(non_camel_case_types)]
                     struct GetShowtimeSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::ShowtimeRequest>
-                    for GetShowtimeSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::ShowtimeRequest> for GetShowtimeSvc<T> {
                         type Response = super::Showtime;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ShowtimeRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_showtime(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_showtime(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1443,14 +1523,8 @@ pub mod ticketing_server {
                         let method = GetShowtimeSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1459,23 +1533,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ListTicketTypes" => {
                     #[allow(non_camel_case_types)]
                     struct ListTicketTypesSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::ListTicketTypesRequest>
-                    for ListTicketTypesSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::ListTicketTypesRequest> for ListTicketTypesSvc<T> {
                         type Response = super::ListTicketTypesResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ListTicketTypesRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::ListTicketTypesRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::list_ticket_types(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::list_ticket_types(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1488,14 +1551,8 @@ pub mod ticketing_server {
                         let method = ListTicketTypesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1504,23 +1561,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetPhases" => {
                     #[allow(non_camel_case_types)]
                     struct GetPhasesSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::GetPhasesRequest>
-                    for GetPhasesSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::GetPhasesRequest> for GetPhasesSvc<T> {
                         type Response = super::GetPhasesResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::GetPhasesRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::GetPhasesRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_phases(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_phases(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1533,14 +1579,8 @@ pub mod ticketing_server {
                         let method = GetPhasesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1549,23 +1589,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetQueue" => {
                     #[allow(non_camel_case_types)]
                     struct GetQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::ShowtimeRequest>
-                    for GetQueueSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::ShowtimeRequest> for GetQueueSvc<T> {
                         type Response = super::Queue;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ShowtimeRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_queue(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_queue(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1578,14 +1607,8 @@ pub mod ticketing_server {
                         let method = GetQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1594,24 +1617,13 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/WatchQueue" => {
                     #[allow(non_camel_case_types)]
                     struct WatchQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::ServerStreamingService<super::ShowtimeRequest>
-                    for WatchQueueSvc<T> {
+                    impl<T: Ticketing> tonic::server::ServerStreamingService<super::ShowtimeRequest> for WatchQueueSvc<T> {
                         type Response = super::Queue;
                         type ResponseStream = T::WatchQueueStream;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::ResponseStream>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ShowtimeRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::watch_queue(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::watch_queue(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1624,14 +1636,8 @@ pub mod ticketing_server {
                         let method = WatchQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.server_streaming(method, req).await;
                         Ok(res)
                     };
@@ -1640,21 +1646,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetTour" => {
                     #[allow(non_camel_case_types)]
                     struct GetTourSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::GetTourRequest>
-                    for GetTourSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::GetTourRequest> for GetTourSvc<T> {
                         type Response = super::GetTourResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::GetTourRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::GetTourRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_tour(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_tour(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1667,14 +1664,8 @@ pub mod ticketing_server {
                         let method = GetTourSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1683,23 +1674,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/RequestEntry" => {
                     #[allow(non_camel_case_types)]
                     struct RequestEntrySvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::RequestEntryRequest>
-                    for RequestEntrySvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::RequestEntryRequest> for RequestEntrySvc<T> {
                         type Response = ();
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::RequestEntryRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::RequestEntryRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::request_entry(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::request_entry(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1712,14 +1692,8 @@ pub mod ticketing_server {
                         let method = RequestEntrySvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1728,23 +1702,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/JoinQueue" => {
                     #[allow(non_camel_case_types)]
                     struct JoinQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::ShowtimeRequest>
-                    for JoinQueueSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::ShowtimeRequest> for JoinQueueSvc<T> {
                         type Response = super::QueueTicket;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ShowtimeRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::join_queue(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::join_queue(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1757,14 +1720,8 @@ pub mod ticketing_server {
                         let method = JoinQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1773,23 +1730,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetQueueTicket" => {
                     #[allow(non_camel_case_types)]
                     struct GetQueueTicketSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::QueueTicketRequest>
-                    for GetQueueTicketSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::QueueTicketRequest> for GetQueueTicketSvc<T> {
                         type Response = super::QueueTicket;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::QueueTicketRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::QueueTicketRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_queue_ticket(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_queue_ticket(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1802,14 +1748,8 @@ pub mod ticketing_server {
                         let method = GetQueueTicketSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1818,23 +1758,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/LeaveQueue" => {
                     #[allow(non_camel_case_types)]
                     struct LeaveQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::QueueTicketRequest>
-                    for LeaveQueueSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::QueueTicketRequest> for LeaveQueueSvc<T> {
                         type Response = ();
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::QueueTicketRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::QueueTicketRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::leave_queue(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::leave_queue(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1847,14 +1776,8 @@ pub mod ticketing_server {
                         let method = LeaveQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1863,23 +1786,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ClaimAdmission" => {
                     #[allow(non_camel_case_types)]
                     struct ClaimAdmissionSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::QueueTicketRequest>
-                    for ClaimAdmissionSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::QueueTicketRequest> for ClaimAdmissionSvc<T> {
                         type Response = super::Admission;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::QueueTicketRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::QueueTicketRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::claim_admission(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::claim_admission(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1892,14 +1804,8 @@ pub mod ticketing_server {
                         let method = ClaimAdmissionSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1908,21 +1814,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetSeats" => {
                     #[allow(non_camel_case_types)]
                     struct GetSeatsSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::SeatsRequest>
-                    for GetSeatsSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::SeatsRequest> for GetSeatsSvc<T> {
                         type Response = super::Seats;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::SeatsRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::SeatsRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_seats(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_seats(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1935,14 +1832,8 @@ pub mod ticketing_server {
                         let method = GetSeatsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1951,24 +1842,13 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/WatchSeats" => {
                     #[allow(non_camel_case_types)]
                     struct WatchSeatsSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::ServerStreamingService<super::SeatsRequest>
-                    for WatchSeatsSvc<T> {
+                    impl<T: Ticketing> tonic::server::ServerStreamingService<super::SeatsRequest> for WatchSeatsSvc<T> {
                         type Response = super::Seats;
                         type ResponseStream = T::WatchSeatsStream;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::ResponseStream>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::SeatsRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::SeatsRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::watch_seats(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::watch_seats(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -1981,14 +1861,8 @@ pub mod ticketing_server {
                         let method = WatchSeatsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.server_streaming(method, req).await;
                         Ok(res)
                     };
@@ -1997,23 +1871,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/HoldSeats" => {
                     #[allow(non_camel_case_types)]
                     struct HoldSeatsSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::HoldSeatsRequest>
-                    for HoldSeatsSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldSeatsRequest> for HoldSeatsSvc<T> {
                         type Response = super::Hold;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::HoldSeatsRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::HoldSeatsRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::hold_seats(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::hold_seats(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2026,14 +1889,8 @@ pub mod ticketing_server {
                         let method = HoldSeatsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2042,21 +1899,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetHold" => {
                     #[allow(non_camel_case_types)]
                     struct GetHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest>
-                    for GetHoldSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest> for GetHoldSvc<T> {
                         type Response = super::Hold;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::HoldRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::HoldRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_hold(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_hold(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2069,14 +1917,8 @@ pub mod ticketing_server {
                         let method = GetHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2085,21 +1927,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ExtendHold" => {
                     #[allow(non_camel_case_types)]
                     struct ExtendHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest>
-                    for ExtendHoldSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest> for ExtendHoldSvc<T> {
                         type Response = super::Hold;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::HoldRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::HoldRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::extend_hold(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::extend_hold(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2112,14 +1945,8 @@ pub mod ticketing_server {
                         let method = ExtendHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2128,21 +1955,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ReleaseHold" => {
                     #[allow(non_camel_case_types)]
                     struct ReleaseHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest>
-                    for ReleaseHoldSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest> for ReleaseHoldSvc<T> {
                         type Response = ();
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::HoldRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::HoldRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::release_hold(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::release_hold(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2155,14 +1973,8 @@ pub mod ticketing_server {
                         let method = ReleaseHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2171,23 +1983,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/QuoteHold" => {
                     #[allow(non_camel_case_types)]
                     struct QuoteHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::QuoteHoldRequest>
-                    for QuoteHoldSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::QuoteHoldRequest> for QuoteHoldSvc<T> {
                         type Response = super::QuoteHoldResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::QuoteHoldRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::QuoteHoldRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::quote_hold(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::quote_hold(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2200,14 +2001,8 @@ pub mod ticketing_server {
                         let method = QuoteHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2216,23 +2011,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/PlaceOrder" => {
                     #[allow(non_camel_case_types)]
                     struct PlaceOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::PlaceOrderRequest>
-                    for PlaceOrderSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::PlaceOrderRequest> for PlaceOrderSvc<T> {
                         type Response = super::Order;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::PlaceOrderRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::PlaceOrderRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::place_order(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::place_order(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2245,14 +2029,8 @@ pub mod ticketing_server {
                         let method = PlaceOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2261,21 +2039,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetOrder" => {
                     #[allow(non_camel_case_types)]
                     struct GetOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest>
-                    for GetOrderSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest> for GetOrderSvc<T> {
                         type Response = super::Order;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::OrderRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::OrderRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::get_order(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::get_order(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2288,14 +2057,8 @@ pub mod ticketing_server {
                         let method = GetOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2304,21 +2067,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/CancelOrder" => {
                     #[allow(non_camel_case_types)]
                     struct CancelOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest>
-                    for CancelOrderSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest> for CancelOrderSvc<T> {
                         type Response = super::Order;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::OrderRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::OrderRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::cancel_order(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::cancel_order(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2331,14 +2085,8 @@ pub mod ticketing_server {
                         let method = CancelOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2347,23 +2095,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/PayOrder" => {
                     #[allow(non_camel_case_types)]
                     struct PayOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<
-                        T: Ticketing,
-                    > tonic::server::UnaryService<super::PayOrderRequest>
-                    for PayOrderSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::PayOrderRequest> for PayOrderSvc<T> {
                         type Response = super::Payment;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::PayOrderRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::PayOrderRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::pay_order(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::pay_order(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2376,14 +2113,8 @@ pub mod ticketing_server {
                         let method = PayOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2392,21 +2123,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ListPasses" => {
                     #[allow(non_camel_case_types)]
                     struct ListPassesSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest>
-                    for ListPassesSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest> for ListPassesSvc<T> {
                         type Response = super::PassList;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::OrderRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::OrderRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::list_passes(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::list_passes(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2419,14 +2141,8 @@ pub mod ticketing_server {
                         let method = ListPassesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2435,21 +2151,12 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/CheckIn" => {
                     #[allow(non_camel_case_types)]
                     struct CheckInSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::CheckInRequest>
-                    for CheckInSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::CheckInRequest> for CheckInSvc<T> {
                         type Response = super::CheckInResult;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::CheckInRequest>,
-                        ) -> Self::Future {
+                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        fn call(&mut self, request: tonic::Request<super::CheckInRequest>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Ticketing>::check_in(&inner, request).await
-                            };
+                            let fut = async move { <T as Ticketing>::check_in(&inner, request).await };
                             Box::pin(fut)
                         }
                     }
@@ -2462,38 +2169,20 @@ pub mod ticketing_server {
                         let method = CheckInSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
+                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
+                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
                 }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
+                _ => Box::pin(async move {
+                    let mut response = http::Response::new(tonic::body::Body::default());
+                    let headers = response.headers_mut();
+                    headers.insert(tonic::Status::GRPC_STATUS, (tonic::Code::Unimplemented as i32).into());
+                    headers.insert(http::header::CONTENT_TYPE, tonic::metadata::GRPC_CONTENT_TYPE);
+                    Ok(response)
+                }),
             }
         }
     }
