@@ -204,11 +204,14 @@ impl Model {
 
     fn inform_if_cancelled(&mut self, &ModelEntry { id: entry, showtime, user, ref contact, .. }: &ModelEntry) {
         if self.seated_show(showtime).is_ok() && self.require_not_cancelled(showtime).is_err() {
-            if let Some((at, contact)) = contact.clone() {
+            let start = self.shows[&showtime].notifications.start.as_ref().map(|it| it.starts_at);
+            let is_too_late = Rules::at(self.level).emails_ended_entries
+                && start.is_some_and(|at| at + Millis(86_400_000) <= self.now);
+            if !is_too_late && let Some((at, contact)) = contact.clone() {
+                self.entries.iter_mut().find(|it| it.id == entry).unwrap().contact = None;
                 self.show_mut(showtime).notifications.contacts.insert(user, contact);
                 self.show_mut(showtime).notifications.contact_times.insert(user, at);
             }
-            self.entries.iter_mut().find(|it| it.id == entry).unwrap().contact = None;
             self.emit_for(showtime, Event::WaitlistInformed { entry, user, news: News::CalledOff });
         }
     }

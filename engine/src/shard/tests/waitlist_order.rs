@@ -247,6 +247,7 @@ fn ended_entry_keeps_its_address_and_reason_for_a_week() {
         ("2s org close", EntryEnding::SaleEnded),
         ("2s org start 100s v1; 2s org apply 1 replace", EntryEnding::Replaced),
         ("2s org people revoke 1", EntryEnding::Revoked),
+        ("2s org start 100s v1; 90000s org calloff Storm", EntryEnding::Canceled),
     ] {
         let mut world = sale_with_one_entry();
         script(&mut world, lines);
@@ -254,7 +255,7 @@ fn ended_entry_keeps_its_address_and_reason_for_a_week() {
         let ended = world.shard.ended_waitlist_entry(OfferId::new(GROUP, 1)).expect(lines);
         assert_eq!((ended.ending, ended.contact.email.as_deref()), (wanted, Some("ann@b.example")), "{lines}");
 
-        script(&mut world, "606000s org show due");
+        script(&mut world, "700000s org show due");
         assert_eq!((ending(&world, 1), world.shard.waitlist_records.contacts.len()), (None, 0), "{lines}");
     }
 }

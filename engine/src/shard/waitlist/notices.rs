@@ -8,6 +8,7 @@ use crate::shard::deadlines::Due;
 use crate::{Event, Millis, News, OfferId, ShowtimeId, Timestamp, UserId};
 
 const STEP_PAUSE: Millis = Millis(20);
+const DAY: Millis = Millis::from_secs(24 * 60 * 60);
 
 impl Shard {
     /// Starts to inform everybody on the waitlist. A notice in progress starts again.
@@ -55,7 +56,12 @@ impl Shard {
         if self.state.rules().informs_waitlists
             && self.seated_showtime(id).is_ok_and(|it| it.require_not_cancelled().is_err())
         {
-            if let Some(GivenContact { given_at, contact }) = self.waitlist_records.remove_contact(counter) {
+            // A day after the start, such a contact would be erased at once. The ended entry then keeps it instead.
+            let is_too_late = self.state.rules().emails_ended_entries
+                && self.notifications.start_of(id).is_some_and(|start| start + DAY <= self.state.now);
+            if !is_too_late
+                && let Some(GivenContact { given_at, contact }) = self.waitlist_records.remove_contact(counter)
+            {
                 self.store_contact(id, user, Some(&contact), given_at);
             }
             let entry = OfferId::new(self.state.group, counter);
