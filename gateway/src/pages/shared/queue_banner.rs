@@ -4,7 +4,7 @@
 //! the queue page.
 
 use super::position::{is_recently_closed, queue_position};
-use super::showtime_context::{self, load_queue_event};
+use super::showtime_context::load_queue_event;
 use super::view_models::{moment, money, secs_until, show_of_queue};
 use crate::cache::Status;
 use crate::http::problem::Problem;
