@@ -152,7 +152,9 @@ impl Model {
                 let show = self.show_mut(showtime);
                 show.accessible_hours = accessible_hours.unwrap_or(show.accessible_hours);
                 show.counts_addresses = counts_addresses.unwrap_or(show.counts_addresses);
-                self.update_accessible_release(args.showtime);
+                if accessible_hours.is_some() {
+                    self.update_accessible_release(args.showtime);
+                }
                 Ok(outcome)
             }
         }
