@@ -47,6 +47,7 @@ SCENARIOS = [
     Scenario(sales.invitation_codes, SALES),
     Scenario(sales.rescheduling, SALES),
     Scenario(tours.tours, SALES),
+    Scenario(tours.round_removal, SALES),
     Scenario(tours.pass_terms, SALES),
     Scenario(tours.presale_codes, SALES),
     Scenario(rooms.rooms, SALES),

@@ -23,6 +23,12 @@ def tours(organisation: Organisation, caller: Client) -> None:
     caller.call("POST /tours/{tour}/rounds/{showtime}/ballot/messages", tour, round_id, body=message)
 
 
+def round_removal(organisation: Organisation, caller: Client) -> None:
+    rounds = [{"sale": {"method": "fifo", "opensAt": in_days(days)}} for days in (1, 2)]
+    tour = organisation.setup.call("POST /tours", body={"eventId": organisation.new_event(), "rounds": rounds})
+    caller.call("DELETE /tours/{tour}/rounds/{showtime}", tour["tourId"], tour["rounds"][1]["roundId"])
+
+
 def pass_terms(organisation: Organisation, caller: Client) -> None:
     terms = {"transfers": "never", "codeHours": 48, "checkNames": True}
     caller.call("PATCH /showtimes/{showtime}/pass-terms", organisation.new_showtime(), body=terms)

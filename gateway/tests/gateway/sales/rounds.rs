@@ -3,8 +3,8 @@
 use super::tour_pages::{linked_tour, review};
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, signed_in};
-use crate::support::notifications::assert_contains_all;
-use crate::support::shop::{HOUR, ORGANISATION, SECOND, lines, text};
+use crate::support::notifications::{RelayFixture, assert_contains_all};
+use crate::support::shop::{HOUR, ORGANISATION, SECOND, SITE, lines, text};
 use crate::support::tour::{IN_AN_HOUR, OPEN_NOW, Tour};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -179,4 +179,25 @@ async fn promo_code_is_used_up_for_the_whole_tour() {
     world.advance(SECOND).await;
     assert_eq!(order(1).await.json()["code"], "promo_code_used_up");
     assert_eq!(tour.staff(&format!("GET {}", codes(1)), Value::Null).await["items"][0]["uses"], 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn dashboard_warns_when_a_hold_takes_the_seats_of_a_winner() {
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world.another_gateway().with_public_url(SITE);
+    let ballot = json!({"ballot": {}, "sale": {"opensAt": IN_AN_HOUR, "beacon": null}});
+    let tour = Tour::with_rounds(world, json!([ballot])).await;
+    let round = &tour.rounds[0];
+    let ann = fixture.person(ANN).await;
+    world.ok(&ann.token, &format!("POST /showtimes/{round}/entry"), json!({})).await;
+    tour.join(&ann.token, round).await;
+    world.advance(HOUR + 2 * SECOND).await;
+    let mut staff = signed_in(world, ORGANISATION).await;
+    let dashboard = format!("/organiser/showtimes/{round}");
+    assert!(!staff.open(&dashboard).await.expect(200, "console").contains("may be short of"));
+
+    for date in 0..3 {
+        tour.block_all(date).await;
+    }
+    assert!(staff.open(&dashboard).await.contains("Ballot winners may be short of 4 seats"));
 }
