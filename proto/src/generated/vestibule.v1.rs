@@ -350,10 +350,10 @@ pub mod consensus_client {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
-    use tonic::codegen::http::Uri;
     use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
     #[derive(Debug, Clone)]
     pub struct ConsensusClient<T> {
         inner: tonic::client::Grpc<T>,
@@ -384,16 +384,22 @@ pub mod consensus_client {
             let inner = tonic::client::Grpc::with_origin(inner, origin);
             Self { inner }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> ConsensusClient<InterceptedService<T, F>>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> ConsensusClient<InterceptedService<T, F>>
         where
             F: tonic::service::Interceptor,
             T::ResponseBody: Default,
             T: tonic::codegen::Service<
-                    http::Request<tonic::body::Body>,
-                    Response = http::Response<<T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody>,
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
                 >,
-            <T as tonic::codegen::Service<http::Request<tonic::body::Body>>>::Error:
-                Into<StdError> + std::marker::Send + std::marker::Sync,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
         {
             ConsensusClient::new(InterceptedService::new(inner, interceptor))
         }
@@ -432,16 +438,25 @@ pub mod consensus_client {
         pub async fn append(
             &mut self,
             request: impl tonic::IntoStreamingRequest<Message = super::AppendRequest>,
-        ) -> std::result::Result<tonic::Response<tonic::codec::Streaming<super::AppendResponse>>, tonic::Status>
-        {
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::AppendResponse>>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/Append");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/Append",
+            );
             let mut req = request.into_streaming_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "Append"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "Append"));
             self.inner.streaming(req, path, codec).await
         }
         /// The coalesced heartbeat: one call covers all quiescent groups that the caller leads.
@@ -452,11 +467,18 @@ pub mod consensus_client {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/Beat");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/Beat",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "Beat"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "Beat"));
             self.inner.unary(req, path, codec).await
         }
         pub async fn vote(
@@ -466,11 +488,18 @@ pub mod consensus_client {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/Vote");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/Vote",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "Vote"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "Vote"));
             self.inner.unary(req, path, codec).await
         }
         pub async fn pre_vote(
@@ -480,56 +509,92 @@ pub mod consensus_client {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/PreVote");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/PreVote",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "PreVote"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "PreVote"));
             self.inner.unary(req, path, codec).await
         }
         /// The first chunk carries the header, and the last one the number of rows.
         pub async fn install_snapshot(
             &mut self,
             request: impl tonic::IntoStreamingRequest<Message = super::SnapshotChunk>,
-        ) -> std::result::Result<tonic::Response<super::SnapshotResponse>, tonic::Status> {
+        ) -> std::result::Result<
+            tonic::Response<super::SnapshotResponse>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/InstallSnapshot");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/InstallSnapshot",
+            );
             let mut req = request.into_streaming_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "InstallSnapshot"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "InstallSnapshot"));
             self.inner.client_streaming(req, path, codec).await
         }
         pub async fn transfer_leader(
             &mut self,
             request: impl tonic::IntoRequest<super::TransferLeaderRequest>,
-        ) -> std::result::Result<tonic::Response<super::TransferLeaderResponse>, tonic::Status> {
+        ) -> std::result::Result<
+            tonic::Response<super::TransferLeaderResponse>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/TransferLeader");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/TransferLeader",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "TransferLeader"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "TransferLeader"));
             self.inner.unary(req, path, codec).await
         }
         /// The group's durable checkpoint, for a peer that lost its own and whose log no longer reaches back to the start.
         pub async fn fetch_snapshot(
             &mut self,
             request: impl tonic::IntoRequest<super::FetchSnapshotRequest>,
-        ) -> std::result::Result<tonic::Response<tonic::codec::Streaming<super::SnapshotChunk>>, tonic::Status>
-        {
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::SnapshotChunk>>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/FetchSnapshot");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/FetchSnapshot",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "FetchSnapshot"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "FetchSnapshot"));
             self.inner.server_streaming(req, path, codec).await
         }
         /// Asks for the node's time.
@@ -540,26 +605,43 @@ pub mod consensus_client {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/Ping");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/Ping",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "Ping"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "Ping"));
             self.inner.unary(req, path, codec).await
         }
         /// Executes one controller step. Sent to the group's leader, or to a node that hosts a replica.
         pub async fn change_group(
             &mut self,
             request: impl tonic::IntoRequest<super::ChangeGroupRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeGroupResponse>, tonic::Status> {
+        ) -> std::result::Result<
+            tonic::Response<super::ChangeGroupResponse>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Consensus/ChangeGroup");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Consensus/ChangeGroup",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Consensus", "ChangeGroup"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Consensus", "ChangeGroup"));
             self.inner.unary(req, path, codec).await
         }
     }
@@ -572,14 +654,16 @@ pub mod consensus_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with ConsensusServer.
     #[async_trait]
     pub trait Consensus: std::marker::Send + std::marker::Sync + 'static {
         /// Server streaming response type for the Append method.
-        type AppendStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::AppendResponse, tonic::Status>>
+        type AppendStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::AppendResponse, tonic::Status>,
+            >
             + std::marker::Send
             + 'static;
         /// Pipelines appends on one stream per group and leader term. Responses arrive in request order.
@@ -604,20 +688,31 @@ pub mod consensus_server {
         async fn install_snapshot(
             &self,
             request: tonic::Request<tonic::Streaming<super::SnapshotChunk>>,
-        ) -> std::result::Result<tonic::Response<super::SnapshotResponse>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::SnapshotResponse>,
+            tonic::Status,
+        >;
         async fn transfer_leader(
             &self,
             request: tonic::Request<super::TransferLeaderRequest>,
-        ) -> std::result::Result<tonic::Response<super::TransferLeaderResponse>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::TransferLeaderResponse>,
+            tonic::Status,
+        >;
         /// Server streaming response type for the FetchSnapshot method.
-        type FetchSnapshotStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::SnapshotChunk, tonic::Status>>
+        type FetchSnapshotStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::SnapshotChunk, tonic::Status>,
+            >
             + std::marker::Send
             + 'static;
         /// The group's durable checkpoint, for a peer that lost its own and whose log no longer reaches back to the start.
         async fn fetch_snapshot(
             &self,
             request: tonic::Request<super::FetchSnapshotRequest>,
-        ) -> std::result::Result<tonic::Response<Self::FetchSnapshotStream>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<Self::FetchSnapshotStream>,
+            tonic::Status,
+        >;
         /// Asks for the node's time.
         async fn ping(
             &self,
@@ -627,7 +722,10 @@ pub mod consensus_server {
         async fn change_group(
             &self,
             request: tonic::Request<super::ChangeGroupRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeGroupResponse>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::ChangeGroupResponse>,
+            tonic::Status,
+        >;
     }
     #[derive(Debug)]
     pub struct ConsensusServer<T> {
@@ -650,7 +748,10 @@ pub mod consensus_server {
                 max_encoding_message_size: None,
             }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> InterceptedService<Self, F>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
         where
             F: tonic::service::Interceptor,
         {
@@ -694,7 +795,10 @@ pub mod consensus_server {
         type Response = http::Response<tonic::body::Body>;
         type Error = std::convert::Infallible;
         type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(&mut self, _cx: &mut Context<'_>) -> Poll<std::result::Result<(), Self::Error>> {
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
             Poll::Ready(Ok(()))
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
@@ -702,16 +806,26 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/Append" => {
                     #[allow(non_camel_case_types)]
                     struct AppendSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::StreamingService<super::AppendRequest> for AppendSvc<T> {
+                    impl<
+                        T: Consensus,
+                    > tonic::server::StreamingService<super::AppendRequest>
+                    for AppendSvc<T> {
                         type Response = super::AppendResponse;
                         type ResponseStream = T::AppendStream;
-                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<tonic::Streaming<super::AppendRequest>>,
+                            request: tonic::Request<
+                                tonic::Streaming<super::AppendRequest>,
+                            >,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::append(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::append(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -724,8 +838,14 @@ pub mod consensus_server {
                         let method = AppendSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.streaming(method, req).await;
                         Ok(res)
                     };
@@ -734,12 +854,21 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/Beat" => {
                     #[allow(non_camel_case_types)]
                     struct BeatSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::UnaryService<super::BeatRequest> for BeatSvc<T> {
+                    impl<T: Consensus> tonic::server::UnaryService<super::BeatRequest>
+                    for BeatSvc<T> {
                         type Response = super::BeatResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::BeatRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::BeatRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::beat(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::beat(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -752,8 +881,14 @@ pub mod consensus_server {
                         let method = BeatSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -762,12 +897,21 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/Vote" => {
                     #[allow(non_camel_case_types)]
                     struct VoteSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::UnaryService<super::VoteRequest> for VoteSvc<T> {
+                    impl<T: Consensus> tonic::server::UnaryService<super::VoteRequest>
+                    for VoteSvc<T> {
                         type Response = super::VoteResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::VoteRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::VoteRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::vote(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::vote(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -780,8 +924,14 @@ pub mod consensus_server {
                         let method = VoteSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -790,12 +940,21 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/PreVote" => {
                     #[allow(non_camel_case_types)]
                     struct PreVoteSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::UnaryService<super::VoteRequest> for PreVoteSvc<T> {
+                    impl<T: Consensus> tonic::server::UnaryService<super::VoteRequest>
+                    for PreVoteSvc<T> {
                         type Response = super::VoteResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::VoteRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::VoteRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::pre_vote(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::pre_vote(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -808,8 +967,14 @@ pub mod consensus_server {
                         let method = PreVoteSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -818,15 +983,25 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/InstallSnapshot" => {
                     #[allow(non_camel_case_types)]
                     struct InstallSnapshotSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::ClientStreamingService<super::SnapshotChunk> for InstallSnapshotSvc<T> {
+                    impl<
+                        T: Consensus,
+                    > tonic::server::ClientStreamingService<super::SnapshotChunk>
+                    for InstallSnapshotSvc<T> {
                         type Response = super::SnapshotResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<tonic::Streaming<super::SnapshotChunk>>,
+                            request: tonic::Request<
+                                tonic::Streaming<super::SnapshotChunk>,
+                            >,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::install_snapshot(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::install_snapshot(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -839,8 +1014,14 @@ pub mod consensus_server {
                         let method = InstallSnapshotSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.client_streaming(method, req).await;
                         Ok(res)
                     };
@@ -849,12 +1030,23 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/TransferLeader" => {
                     #[allow(non_camel_case_types)]
                     struct TransferLeaderSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::UnaryService<super::TransferLeaderRequest> for TransferLeaderSvc<T> {
+                    impl<
+                        T: Consensus,
+                    > tonic::server::UnaryService<super::TransferLeaderRequest>
+                    for TransferLeaderSvc<T> {
                         type Response = super::TransferLeaderResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::TransferLeaderRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::TransferLeaderRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::transfer_leader(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::transfer_leader(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -867,8 +1059,14 @@ pub mod consensus_server {
                         let method = TransferLeaderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -877,13 +1075,24 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/FetchSnapshot" => {
                     #[allow(non_camel_case_types)]
                     struct FetchSnapshotSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::ServerStreamingService<super::FetchSnapshotRequest> for FetchSnapshotSvc<T> {
+                    impl<
+                        T: Consensus,
+                    > tonic::server::ServerStreamingService<super::FetchSnapshotRequest>
+                    for FetchSnapshotSvc<T> {
                         type Response = super::SnapshotChunk;
                         type ResponseStream = T::FetchSnapshotStream;
-                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::FetchSnapshotRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::FetchSnapshotRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::fetch_snapshot(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::fetch_snapshot(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -896,8 +1105,14 @@ pub mod consensus_server {
                         let method = FetchSnapshotSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.server_streaming(method, req).await;
                         Ok(res)
                     };
@@ -906,12 +1121,21 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/Ping" => {
                     #[allow(non_camel_case_types)]
                     struct PingSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::UnaryService<super::PingRequest> for PingSvc<T> {
+                    impl<T: Consensus> tonic::server::UnaryService<super::PingRequest>
+                    for PingSvc<T> {
                         type Response = super::PingResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::PingRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PingRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::ping(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::ping(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -924,8 +1148,14 @@ pub mod consensus_server {
                         let method = PingSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -934,12 +1164,23 @@ pub mod consensus_server {
                 "/vestibule.v1.Consensus/ChangeGroup" => {
                     #[allow(non_camel_case_types)]
                     struct ChangeGroupSvc<T: Consensus>(pub Arc<T>);
-                    impl<T: Consensus> tonic::server::UnaryService<super::ChangeGroupRequest> for ChangeGroupSvc<T> {
+                    impl<
+                        T: Consensus,
+                    > tonic::server::UnaryService<super::ChangeGroupRequest>
+                    for ChangeGroupSvc<T> {
                         type Response = super::ChangeGroupResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::ChangeGroupRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ChangeGroupRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Consensus>::change_group(&inner, request).await };
+                            let fut = async move {
+                                <T as Consensus>::change_group(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -952,20 +1193,38 @@ pub mod consensus_server {
                         let method = ChangeGroupSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
                 }
-                _ => Box::pin(async move {
-                    let mut response = http::Response::new(tonic::body::Body::default());
-                    let headers = response.headers_mut();
-                    headers.insert(tonic::Status::GRPC_STATUS, (tonic::Code::Unimplemented as i32).into());
-                    headers.insert(http::header::CONTENT_TYPE, tonic::metadata::GRPC_CONTENT_TYPE);
-                    Ok(response)
-                }),
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
             }
         }
     }
@@ -1104,7 +1363,17 @@ pub struct Failure {
 }
 /// Nested message and enum types in `Failure`.
 pub mod failure {
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
     #[repr(i32)]
     pub enum Kind {
         Unspecified = 0,
@@ -1403,10 +1672,10 @@ pub mod access_client {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
-    use tonic::codegen::http::Uri;
     use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
     #[derive(Debug, Clone)]
     pub struct AccessClient<T> {
         inner: tonic::client::Grpc<T>,
@@ -1437,16 +1706,22 @@ pub mod access_client {
             let inner = tonic::client::Grpc::with_origin(inner, origin);
             Self { inner }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> AccessClient<InterceptedService<T, F>>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> AccessClient<InterceptedService<T, F>>
         where
             F: tonic::service::Interceptor,
             T::ResponseBody: Default,
             T: tonic::codegen::Service<
-                    http::Request<tonic::body::Body>,
-                    Response = http::Response<<T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody>,
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
                 >,
-            <T as tonic::codegen::Service<http::Request<tonic::body::Body>>>::Error:
-                Into<StdError> + std::marker::Send + std::marker::Sync,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
         {
             AccessClient::new(InterceptedService::new(inner, interceptor))
         }
@@ -1485,13 +1760,22 @@ pub mod access_client {
         pub async fn watch(
             &mut self,
             request: impl tonic::IntoRequest<super::WatchRequest>,
-        ) -> std::result::Result<tonic::Response<tonic::codec::Streaming<super::WatchItem>>, tonic::Status> {
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::WatchItem>>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Access/Watch");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Access/Watch",
+            );
             let mut req = request.into_request();
             req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Access", "Watch"));
             self.inner.server_streaming(req, path, codec).await
@@ -1503,27 +1787,43 @@ pub mod access_client {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Access/Status");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Access/Status",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Access", "Status"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Access", "Status"));
             self.inner.unary(req, path, codec).await
         }
         /// Streams a snapshot of a group from its leader, at least as recent as the call. For operators only.
         pub async fn backup(
             &mut self,
             request: impl tonic::IntoRequest<super::BackupRequest>,
-        ) -> std::result::Result<tonic::Response<tonic::codec::Streaming<super::SnapshotChunk>>, tonic::Status>
-        {
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::SnapshotChunk>>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Access/Backup");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Access/Backup",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Access", "Backup"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Access", "Backup"));
             self.inner.server_streaming(req, path, codec).await
         }
         /// Transfers the leadership of a group to another of its voters. Refused with FAILED_PRECONDITION if another node
@@ -1531,15 +1831,25 @@ pub mod access_client {
         pub async fn transfer_leader(
             &mut self,
             request: impl tonic::IntoRequest<super::HandOverRequest>,
-        ) -> std::result::Result<tonic::Response<super::HandOverResponse>, tonic::Status> {
+        ) -> std::result::Result<
+            tonic::Response<super::HandOverResponse>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Access/TransferLeader");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Access/TransferLeader",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Access", "TransferLeader"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Access", "TransferLeader"));
             self.inner.unary(req, path, codec).await
         }
     }
@@ -1552,14 +1862,16 @@ pub mod access_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with AccessServer.
     #[async_trait]
     pub trait Access: std::marker::Send + std::marker::Sync + 'static {
         /// Server streaming response type for the Watch method.
-        type WatchStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::WatchItem, tonic::Status>>
+        type WatchStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::WatchItem, tonic::Status>,
+            >
             + std::marker::Send
             + 'static;
         /// Streams a group's events in order, starting at a sequence number. The stream does not end.
@@ -1572,7 +1884,9 @@ pub mod access_server {
             request: tonic::Request<super::StatusRequest>,
         ) -> std::result::Result<tonic::Response<super::StatusResponse>, tonic::Status>;
         /// Server streaming response type for the Backup method.
-        type BackupStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::SnapshotChunk, tonic::Status>>
+        type BackupStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::SnapshotChunk, tonic::Status>,
+            >
             + std::marker::Send
             + 'static;
         /// Streams a snapshot of a group from its leader, at least as recent as the call. For operators only.
@@ -1585,7 +1899,10 @@ pub mod access_server {
         async fn transfer_leader(
             &self,
             request: tonic::Request<super::HandOverRequest>,
-        ) -> std::result::Result<tonic::Response<super::HandOverResponse>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::HandOverResponse>,
+            tonic::Status,
+        >;
     }
     #[derive(Debug)]
     pub struct AccessServer<T> {
@@ -1608,7 +1925,10 @@ pub mod access_server {
                 max_encoding_message_size: None,
             }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> InterceptedService<Self, F>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
         where
             F: tonic::service::Interceptor,
         {
@@ -1652,7 +1972,10 @@ pub mod access_server {
         type Response = http::Response<tonic::body::Body>;
         type Error = std::convert::Infallible;
         type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(&mut self, _cx: &mut Context<'_>) -> Poll<std::result::Result<(), Self::Error>> {
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
             Poll::Ready(Ok(()))
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
@@ -1660,13 +1983,24 @@ pub mod access_server {
                 "/vestibule.v1.Access/Watch" => {
                     #[allow(non_camel_case_types)]
                     struct WatchSvc<T: Access>(pub Arc<T>);
-                    impl<T: Access> tonic::server::ServerStreamingService<super::WatchRequest> for WatchSvc<T> {
+                    impl<
+                        T: Access,
+                    > tonic::server::ServerStreamingService<super::WatchRequest>
+                    for WatchSvc<T> {
                         type Response = super::WatchItem;
                         type ResponseStream = T::WatchStream;
-                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::WatchRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::WatchRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Access>::watch(&inner, request).await };
+                            let fut = async move {
+                                <T as Access>::watch(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1679,8 +2013,14 @@ pub mod access_server {
                         let method = WatchSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.server_streaming(method, req).await;
                         Ok(res)
                     };
@@ -1689,12 +2029,21 @@ pub mod access_server {
                 "/vestibule.v1.Access/Status" => {
                     #[allow(non_camel_case_types)]
                     struct StatusSvc<T: Access>(pub Arc<T>);
-                    impl<T: Access> tonic::server::UnaryService<super::StatusRequest> for StatusSvc<T> {
+                    impl<T: Access> tonic::server::UnaryService<super::StatusRequest>
+                    for StatusSvc<T> {
                         type Response = super::StatusResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::StatusRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::StatusRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Access>::status(&inner, request).await };
+                            let fut = async move {
+                                <T as Access>::status(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1707,8 +2056,14 @@ pub mod access_server {
                         let method = StatusSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1717,13 +2072,24 @@ pub mod access_server {
                 "/vestibule.v1.Access/Backup" => {
                     #[allow(non_camel_case_types)]
                     struct BackupSvc<T: Access>(pub Arc<T>);
-                    impl<T: Access> tonic::server::ServerStreamingService<super::BackupRequest> for BackupSvc<T> {
+                    impl<
+                        T: Access,
+                    > tonic::server::ServerStreamingService<super::BackupRequest>
+                    for BackupSvc<T> {
                         type Response = super::SnapshotChunk;
                         type ResponseStream = T::BackupStream;
-                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::BackupRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::BackupRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Access>::backup(&inner, request).await };
+                            let fut = async move {
+                                <T as Access>::backup(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1736,8 +2102,14 @@ pub mod access_server {
                         let method = BackupSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.server_streaming(method, req).await;
                         Ok(res)
                     };
@@ -1746,12 +2118,21 @@ pub mod access_server {
                 "/vestibule.v1.Access/TransferLeader" => {
                     #[allow(non_camel_case_types)]
                     struct TransferLeaderSvc<T: Access>(pub Arc<T>);
-                    impl<T: Access> tonic::server::UnaryService<super::HandOverRequest> for TransferLeaderSvc<T> {
+                    impl<T: Access> tonic::server::UnaryService<super::HandOverRequest>
+                    for TransferLeaderSvc<T> {
                         type Response = super::HandOverResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::HandOverRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::HandOverRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Access>::transfer_leader(&inner, request).await };
+                            let fut = async move {
+                                <T as Access>::transfer_leader(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1764,20 +2145,38 @@ pub mod access_server {
                         let method = TransferLeaderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
                 }
-                _ => Box::pin(async move {
-                    let mut response = http::Response::new(tonic::body::Body::default());
-                    let headers = response.headers_mut();
-                    headers.insert(tonic::Status::GRPC_STATUS, (tonic::Code::Unimplemented as i32).into());
-                    headers.insert(http::header::CONTENT_TYPE, tonic::metadata::GRPC_CONTENT_TYPE);
-                    Ok(response)
-                }),
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
             }
         }
     }
@@ -1807,10 +2206,10 @@ pub mod batch_access_client {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
-    use tonic::codegen::http::Uri;
     use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
     #[derive(Debug, Clone)]
     pub struct BatchAccessClient<T> {
         inner: tonic::client::Grpc<T>,
@@ -1841,16 +2240,22 @@ pub mod batch_access_client {
             let inner = tonic::client::Grpc::with_origin(inner, origin);
             Self { inner }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> BatchAccessClient<InterceptedService<T, F>>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> BatchAccessClient<InterceptedService<T, F>>
         where
             F: tonic::service::Interceptor,
             T::ResponseBody: Default,
             T: tonic::codegen::Service<
-                    http::Request<tonic::body::Body>,
-                    Response = http::Response<<T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody>,
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
                 >,
-            <T as tonic::codegen::Service<http::Request<tonic::body::Body>>>::Error:
-                Into<StdError> + std::marker::Send + std::marker::Sync,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
         {
             BatchAccessClient::new(InterceptedService::new(inner, interceptor))
         }
@@ -1890,16 +2295,25 @@ pub mod batch_access_client {
         pub async fn session(
             &mut self,
             request: impl tonic::IntoStreamingRequest<Message = super::RequestBatch>,
-        ) -> std::result::Result<tonic::Response<tonic::codec::Streaming<super::ResponseBatch>>, tonic::Status>
-        {
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::ResponseBatch>>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.BatchAccess/Session");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.BatchAccess/Session",
+            );
             let mut req = request.into_streaming_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.BatchAccess", "Session"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.BatchAccess", "Session"));
             self.inner.streaming(req, path, codec).await
         }
     }
@@ -1912,14 +2326,16 @@ pub mod batch_access_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with BatchAccessServer.
     #[async_trait]
     pub trait BatchAccess: std::marker::Send + std::marker::Sync + 'static {
         /// Server streaming response type for the Session method.
-        type SessionStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::ResponseBatch, tonic::Status>>
+        type SessionStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::ResponseBatch, tonic::Status>,
+            >
             + std::marker::Send
             + 'static;
         /// Multiplexes all of a gateway's requests to a node on one stream. A message has all requests or responses that are
@@ -1950,7 +2366,10 @@ pub mod batch_access_server {
                 max_encoding_message_size: None,
             }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> InterceptedService<Self, F>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
         where
             F: tonic::service::Interceptor,
         {
@@ -1994,7 +2413,10 @@ pub mod batch_access_server {
         type Response = http::Response<tonic::body::Body>;
         type Error = std::convert::Infallible;
         type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(&mut self, _cx: &mut Context<'_>) -> Poll<std::result::Result<(), Self::Error>> {
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
             Poll::Ready(Ok(()))
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
@@ -2002,16 +2424,26 @@ pub mod batch_access_server {
                 "/vestibule.v1.BatchAccess/Session" => {
                     #[allow(non_camel_case_types)]
                     struct SessionSvc<T: BatchAccess>(pub Arc<T>);
-                    impl<T: BatchAccess> tonic::server::StreamingService<super::RequestBatch> for SessionSvc<T> {
+                    impl<
+                        T: BatchAccess,
+                    > tonic::server::StreamingService<super::RequestBatch>
+                    for SessionSvc<T> {
                         type Response = super::ResponseBatch;
                         type ResponseStream = T::SessionStream;
-                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<tonic::Streaming<super::RequestBatch>>,
+                            request: tonic::Request<
+                                tonic::Streaming<super::RequestBatch>,
+                            >,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as BatchAccess>::session(&inner, request).await };
+                            let fut = async move {
+                                <T as BatchAccess>::session(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2024,20 +2456,38 @@ pub mod batch_access_server {
                         let method = SessionSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.streaming(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
                 }
-                _ => Box::pin(async move {
-                    let mut response = http::Response::new(tonic::body::Body::default());
-                    let headers = response.headers_mut();
-                    headers.insert(tonic::Status::GRPC_STATUS, (tonic::Code::Unimplemented as i32).into());
-                    headers.insert(http::header::CONTENT_TYPE, tonic::metadata::GRPC_CONTENT_TYPE);
-                    Ok(response)
-                }),
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
             }
         }
     }
@@ -2143,10 +2593,10 @@ pub mod operations_client {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
-    use tonic::codegen::http::Uri;
     use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
     #[derive(Debug, Clone)]
     pub struct OperationsClient<T> {
         inner: tonic::client::Grpc<T>,
@@ -2177,16 +2627,22 @@ pub mod operations_client {
             let inner = tonic::client::Grpc::with_origin(inner, origin);
             Self { inner }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> OperationsClient<InterceptedService<T, F>>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> OperationsClient<InterceptedService<T, F>>
         where
             F: tonic::service::Interceptor,
             T::ResponseBody: Default,
             T: tonic::codegen::Service<
-                    http::Request<tonic::body::Body>,
-                    Response = http::Response<<T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody>,
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
                 >,
-            <T as tonic::codegen::Service<http::Request<tonic::body::Body>>>::Error:
-                Into<StdError> + std::marker::Send + std::marker::Sync,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
         {
             OperationsClient::new(InterceptedService::new(inner, interceptor))
         }
@@ -2224,15 +2680,25 @@ pub mod operations_client {
         pub async fn describe(
             &mut self,
             request: impl tonic::IntoRequest<super::DescribeRequest>,
-        ) -> std::result::Result<tonic::Response<super::NodeDescription>, tonic::Status> {
+        ) -> std::result::Result<
+            tonic::Response<super::NodeDescription>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Operations/Describe");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Operations/Describe",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Operations", "Describe"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Operations", "Describe"));
             self.inner.unary(req, path, codec).await
         }
         /// Makes an empty node a founder of a new cluster. The other founders read the plan from its description. Refused
@@ -2244,11 +2710,18 @@ pub mod operations_client {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.Operations/Init");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Operations/Init",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.Operations", "Init"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Operations", "Init"));
             self.inner.unary(req, path, codec).await
         }
     }
@@ -2261,7 +2734,7 @@ pub mod operations_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with OperationsServer.
@@ -2299,7 +2772,10 @@ pub mod operations_server {
                 max_encoding_message_size: None,
             }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> InterceptedService<Self, F>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
         where
             F: tonic::service::Interceptor,
         {
@@ -2343,7 +2819,10 @@ pub mod operations_server {
         type Response = http::Response<tonic::body::Body>;
         type Error = std::convert::Infallible;
         type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(&mut self, _cx: &mut Context<'_>) -> Poll<std::result::Result<(), Self::Error>> {
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
             Poll::Ready(Ok(()))
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
@@ -2351,12 +2830,23 @@ pub mod operations_server {
                 "/vestibule.v1.Operations/Describe" => {
                     #[allow(non_camel_case_types)]
                     struct DescribeSvc<T: Operations>(pub Arc<T>);
-                    impl<T: Operations> tonic::server::UnaryService<super::DescribeRequest> for DescribeSvc<T> {
+                    impl<
+                        T: Operations,
+                    > tonic::server::UnaryService<super::DescribeRequest>
+                    for DescribeSvc<T> {
                         type Response = super::NodeDescription;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::DescribeRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::DescribeRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Operations>::describe(&inner, request).await };
+                            let fut = async move {
+                                <T as Operations>::describe(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2369,8 +2859,14 @@ pub mod operations_server {
                         let method = DescribeSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2379,12 +2875,21 @@ pub mod operations_server {
                 "/vestibule.v1.Operations/Init" => {
                     #[allow(non_camel_case_types)]
                     struct InitSvc<T: Operations>(pub Arc<T>);
-                    impl<T: Operations> tonic::server::UnaryService<super::InitPlan> for InitSvc<T> {
+                    impl<T: Operations> tonic::server::UnaryService<super::InitPlan>
+                    for InitSvc<T> {
                         type Response = super::InitResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::InitPlan>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::InitPlan>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Operations>::init(&inner, request).await };
+                            let fut = async move {
+                                <T as Operations>::init(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2397,20 +2902,38 @@ pub mod operations_server {
                         let method = InitSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
                 }
-                _ => Box::pin(async move {
-                    let mut response = http::Response::new(tonic::body::Body::default());
-                    let headers = response.headers_mut();
-                    headers.insert(tonic::Status::GRPC_STATUS, (tonic::Code::Unimplemented as i32).into());
-                    headers.insert(http::header::CONTENT_TYPE, tonic::metadata::GRPC_CONTENT_TYPE);
-                    Ok(response)
-                }),
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
             }
         }
     }
@@ -2582,10 +3105,10 @@ pub mod log_service_client {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
-    use tonic::codegen::http::Uri;
     use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
     #[derive(Debug, Clone)]
     pub struct LogServiceClient<T> {
         inner: tonic::client::Grpc<T>,
@@ -2616,16 +3139,22 @@ pub mod log_service_client {
             let inner = tonic::client::Grpc::with_origin(inner, origin);
             Self { inner }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> LogServiceClient<InterceptedService<T, F>>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> LogServiceClient<InterceptedService<T, F>>
         where
             F: tonic::service::Interceptor,
             T::ResponseBody: Default,
             T: tonic::codegen::Service<
-                    http::Request<tonic::body::Body>,
-                    Response = http::Response<<T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody>,
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
                 >,
-            <T as tonic::codegen::Service<http::Request<tonic::body::Body>>>::Error:
-                Into<StdError> + std::marker::Send + std::marker::Sync,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
         {
             LogServiceClient::new(InterceptedService::new(inner, interceptor))
         }
@@ -2664,15 +3193,25 @@ pub mod log_service_client {
         pub async fn read_log(
             &mut self,
             request: impl tonic::IntoRequest<super::ReadLogRequest>,
-        ) -> std::result::Result<tonic::Response<super::ReadLogResponse>, tonic::Status> {
+        ) -> std::result::Result<
+            tonic::Response<super::ReadLogResponse>,
+            tonic::Status,
+        > {
             self.inner
                 .ready()
                 .await
-                .map_err(|e| tonic::Status::unknown(format!("Service was not ready: {}", e.into())))?;
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
             let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static("/vestibule.v1.LogService/ReadLog");
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.LogService/ReadLog",
+            );
             let mut req = request.into_request();
-            req.extensions_mut().insert(GrpcMethod::new("vestibule.v1.LogService", "ReadLog"));
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.LogService", "ReadLog"));
             self.inner.unary(req, path, codec).await
         }
     }
@@ -2685,7 +3224,7 @@ pub mod log_service_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with LogServiceServer.
@@ -2718,7 +3257,10 @@ pub mod log_service_server {
                 max_encoding_message_size: None,
             }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> InterceptedService<Self, F>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
         where
             F: tonic::service::Interceptor,
         {
@@ -2762,7 +3304,10 @@ pub mod log_service_server {
         type Response = http::Response<tonic::body::Body>;
         type Error = std::convert::Infallible;
         type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(&mut self, _cx: &mut Context<'_>) -> Poll<std::result::Result<(), Self::Error>> {
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
             Poll::Ready(Ok(()))
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
@@ -2770,12 +3315,23 @@ pub mod log_service_server {
                 "/vestibule.v1.LogService/ReadLog" => {
                     #[allow(non_camel_case_types)]
                     struct ReadLogSvc<T: LogService>(pub Arc<T>);
-                    impl<T: LogService> tonic::server::UnaryService<super::ReadLogRequest> for ReadLogSvc<T> {
+                    impl<
+                        T: LogService,
+                    > tonic::server::UnaryService<super::ReadLogRequest>
+                    for ReadLogSvc<T> {
                         type Response = super::ReadLogResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::ReadLogRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReadLogRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as LogService>::read_log(&inner, request).await };
+                            let fut = async move {
+                                <T as LogService>::read_log(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2788,20 +3344,38 @@ pub mod log_service_server {
                         let method = ReadLogSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
                 }
-                _ => Box::pin(async move {
-                    let mut response = http::Response::new(tonic::body::Body::default());
-                    let headers = response.headers_mut();
-                    headers.insert(tonic::Status::GRPC_STATUS, (tonic::Code::Unimplemented as i32).into());
-                    headers.insert(http::header::CONTENT_TYPE, tonic::metadata::GRPC_CONTENT_TYPE);
-                    Ok(response)
-                }),
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
             }
         }
     }

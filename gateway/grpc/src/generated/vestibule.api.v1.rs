@@ -40,7 +40,10 @@ pub struct Showtime {
     pub starts_at: ::core::option::Option<::prost_types::Timestamp>,
     /// Prices by category name.
     #[prost(btree_map = "string, message", tag = "6")]
-    pub prices: ::prost::alloc::collections::BTreeMap<::prost::alloc::string::String, Money>,
+    pub prices: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        Money,
+    >,
     #[prost(enumeration = "QueueState", tag = "7")]
     pub state: i32,
     /// Whether the organiser has cancelled the showtime.
@@ -71,7 +74,10 @@ pub struct TicketType {
     pub condition: ::prost::alloc::string::String,
     /// Prices by category name. The type is not offered in other categories.
     #[prost(btree_map = "string, message", tag = "4")]
-    pub prices: ::prost::alloc::collections::BTreeMap<::prost::alloc::string::String, Money>,
+    pub prices: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        Money,
+    >,
     /// How many tickets of this type an online order may have.
     #[prost(uint32, optional, tag = "5")]
     pub max_per_order: ::core::option::Option<u32>,
@@ -118,7 +124,10 @@ pub struct Phase {
     pub entry: ::core::option::Option<Entry>,
     /// The prices that change, by category name.
     #[prost(btree_map = "string, message", tag = "4")]
-    pub prices: ::prost::alloc::collections::BTreeMap<::prost::alloc::string::String, Money>,
+    pub prices: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        Money,
+    >,
     #[prost(uint32, optional, tag = "5")]
     pub max_seats_per_buyer: ::core::option::Option<u32>,
     /// How many buyers are called per minute.
@@ -1255,7 +1264,7 @@ pub mod ticketing_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
-        clippy::double_must_use
+        clippy::double_must_use,
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with TicketingServer.
@@ -1275,19 +1284,27 @@ pub mod ticketing_server {
         async fn list_ticket_types(
             &self,
             request: tonic::Request<super::ListTicketTypesRequest>,
-        ) -> std::result::Result<tonic::Response<super::ListTicketTypesResponse>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::ListTicketTypesResponse>,
+            tonic::Status,
+        >;
         /// Returns the current and upcoming phases of a sale, such as a presale and the general sale.
         async fn get_phases(
             &self,
             request: tonic::Request<super::GetPhasesRequest>,
-        ) -> std::result::Result<tonic::Response<super::GetPhasesResponse>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::GetPhasesResponse>,
+            tonic::Status,
+        >;
         /// Returns the public status of a queue.
         async fn get_queue(
             &self,
             request: tonic::Request<super::ShowtimeRequest>,
         ) -> std::result::Result<tonic::Response<super::Queue>, tonic::Status>;
         /// Server streaming response type for the WatchQueue method.
-        type WatchQueueStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::Queue, tonic::Status>>
+        type WatchQueueStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::Queue, tonic::Status>,
+            >
             + std::marker::Send
             + 'static;
         /// Sends the status now and after each change, at most once a second. A buyer counts as active while watching. The
@@ -1332,7 +1349,9 @@ pub mod ticketing_server {
             request: tonic::Request<super::SeatsRequest>,
         ) -> std::result::Result<tonic::Response<super::Seats>, tonic::Status>;
         /// Server streaming response type for the WatchSeats method.
-        type WatchSeatsStream: tonic::codegen::tokio_stream::Stream<Item = std::result::Result<super::Seats, tonic::Status>>
+        type WatchSeatsStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::Seats, tonic::Status>,
+            >
             + std::marker::Send
             + 'static;
         /// Sends the same as GetSeats, and then the changes, at most once a second. Each second counts as one read for rate
@@ -1365,7 +1384,10 @@ pub mod ticketing_server {
         async fn quote_hold(
             &self,
             request: tonic::Request<super::QuoteHoldRequest>,
-        ) -> std::result::Result<tonic::Response<super::QuoteHoldResponse>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::QuoteHoldResponse>,
+            tonic::Status,
+        >;
         /// Turns a hold into an order.
         async fn place_order(
             &self,
@@ -1425,7 +1447,10 @@ pub mod ticketing_server {
                 max_encoding_message_size: None,
             }
         }
-        pub fn with_interceptor<F>(inner: T, interceptor: F) -> InterceptedService<Self, F>
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
         where
             F: tonic::service::Interceptor,
         {
@@ -1469,7 +1494,10 @@ pub mod ticketing_server {
         type Response = http::Response<tonic::body::Body>;
         type Error = std::convert::Infallible;
         type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(&mut self, _cx: &mut Context<'_>) -> Poll<std::result::Result<(), Self::Error>> {
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
             Poll::Ready(Ok(()))
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
@@ -1477,12 +1505,18 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/CreateGuest" => {
                     #[allow(non_camel_case_types)]
                     struct CreateGuestSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<()> for CreateGuestSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<()>
+                    for CreateGuestSvc<T> {
                         type Response = super::Guest;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
                         fn call(&mut self, request: tonic::Request<()>) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::create_guest(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::create_guest(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1495,8 +1529,14 @@ pub mod ticketing_server {
                         let method = CreateGuestSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1505,12 +1545,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetShowtime" => {
                     #[allow(non_camel_case_types)]
                     struct GetShowtimeSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::ShowtimeRequest> for GetShowtimeSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::ShowtimeRequest>
+                    for GetShowtimeSvc<T> {
                         type Response = super::Showtime;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShowtimeRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_showtime(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_showtime(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1523,8 +1574,14 @@ pub mod ticketing_server {
                         let method = GetShowtimeSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1533,12 +1590,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ListTicketTypes" => {
                     #[allow(non_camel_case_types)]
                     struct ListTicketTypesSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::ListTicketTypesRequest> for ListTicketTypesSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::ListTicketTypesRequest>
+                    for ListTicketTypesSvc<T> {
                         type Response = super::ListTicketTypesResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::ListTicketTypesRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListTicketTypesRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::list_ticket_types(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::list_ticket_types(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1551,8 +1619,14 @@ pub mod ticketing_server {
                         let method = ListTicketTypesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1561,12 +1635,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetPhases" => {
                     #[allow(non_camel_case_types)]
                     struct GetPhasesSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::GetPhasesRequest> for GetPhasesSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::GetPhasesRequest>
+                    for GetPhasesSvc<T> {
                         type Response = super::GetPhasesResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::GetPhasesRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetPhasesRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_phases(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_phases(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1579,8 +1664,14 @@ pub mod ticketing_server {
                         let method = GetPhasesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1589,12 +1680,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetQueue" => {
                     #[allow(non_camel_case_types)]
                     struct GetQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::ShowtimeRequest> for GetQueueSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::ShowtimeRequest>
+                    for GetQueueSvc<T> {
                         type Response = super::Queue;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShowtimeRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_queue(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_queue(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1607,8 +1709,14 @@ pub mod ticketing_server {
                         let method = GetQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1617,13 +1725,24 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/WatchQueue" => {
                     #[allow(non_camel_case_types)]
                     struct WatchQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::ServerStreamingService<super::ShowtimeRequest> for WatchQueueSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::ServerStreamingService<super::ShowtimeRequest>
+                    for WatchQueueSvc<T> {
                         type Response = super::Queue;
                         type ResponseStream = T::WatchQueueStream;
-                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShowtimeRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::watch_queue(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::watch_queue(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1636,8 +1755,14 @@ pub mod ticketing_server {
                         let method = WatchQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.server_streaming(method, req).await;
                         Ok(res)
                     };
@@ -1646,12 +1771,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetTour" => {
                     #[allow(non_camel_case_types)]
                     struct GetTourSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::GetTourRequest> for GetTourSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::GetTourRequest>
+                    for GetTourSvc<T> {
                         type Response = super::GetTourResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::GetTourRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetTourRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_tour(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_tour(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1664,8 +1798,14 @@ pub mod ticketing_server {
                         let method = GetTourSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1674,12 +1814,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/RequestEntry" => {
                     #[allow(non_camel_case_types)]
                     struct RequestEntrySvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::RequestEntryRequest> for RequestEntrySvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::RequestEntryRequest>
+                    for RequestEntrySvc<T> {
                         type Response = ();
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::RequestEntryRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RequestEntryRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::request_entry(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::request_entry(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1692,8 +1843,14 @@ pub mod ticketing_server {
                         let method = RequestEntrySvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1702,12 +1859,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/JoinQueue" => {
                     #[allow(non_camel_case_types)]
                     struct JoinQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::ShowtimeRequest> for JoinQueueSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::ShowtimeRequest>
+                    for JoinQueueSvc<T> {
                         type Response = super::QueueTicket;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::ShowtimeRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShowtimeRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::join_queue(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::join_queue(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1720,8 +1888,14 @@ pub mod ticketing_server {
                         let method = JoinQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1730,12 +1904,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetQueueTicket" => {
                     #[allow(non_camel_case_types)]
                     struct GetQueueTicketSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::QueueTicketRequest> for GetQueueTicketSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::QueueTicketRequest>
+                    for GetQueueTicketSvc<T> {
                         type Response = super::QueueTicket;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::QueueTicketRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::QueueTicketRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_queue_ticket(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_queue_ticket(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1748,8 +1933,14 @@ pub mod ticketing_server {
                         let method = GetQueueTicketSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1758,12 +1949,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/LeaveQueue" => {
                     #[allow(non_camel_case_types)]
                     struct LeaveQueueSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::QueueTicketRequest> for LeaveQueueSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::QueueTicketRequest>
+                    for LeaveQueueSvc<T> {
                         type Response = ();
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::QueueTicketRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::QueueTicketRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::leave_queue(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::leave_queue(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1776,8 +1978,14 @@ pub mod ticketing_server {
                         let method = LeaveQueueSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1786,12 +1994,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ClaimAdmission" => {
                     #[allow(non_camel_case_types)]
                     struct ClaimAdmissionSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::QueueTicketRequest> for ClaimAdmissionSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::QueueTicketRequest>
+                    for ClaimAdmissionSvc<T> {
                         type Response = super::Admission;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::QueueTicketRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::QueueTicketRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::claim_admission(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::claim_admission(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1804,8 +2023,14 @@ pub mod ticketing_server {
                         let method = ClaimAdmissionSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1814,12 +2039,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetSeats" => {
                     #[allow(non_camel_case_types)]
                     struct GetSeatsSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::SeatsRequest> for GetSeatsSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::SeatsRequest>
+                    for GetSeatsSvc<T> {
                         type Response = super::Seats;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::SeatsRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SeatsRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_seats(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_seats(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1832,8 +2066,14 @@ pub mod ticketing_server {
                         let method = GetSeatsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1842,13 +2082,24 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/WatchSeats" => {
                     #[allow(non_camel_case_types)]
                     struct WatchSeatsSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::ServerStreamingService<super::SeatsRequest> for WatchSeatsSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::ServerStreamingService<super::SeatsRequest>
+                    for WatchSeatsSvc<T> {
                         type Response = super::Seats;
                         type ResponseStream = T::WatchSeatsStream;
-                        type Future = BoxFuture<tonic::Response<Self::ResponseStream>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::SeatsRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SeatsRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::watch_seats(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::watch_seats(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1861,8 +2112,14 @@ pub mod ticketing_server {
                         let method = WatchSeatsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.server_streaming(method, req).await;
                         Ok(res)
                     };
@@ -1871,12 +2128,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/HoldSeats" => {
                     #[allow(non_camel_case_types)]
                     struct HoldSeatsSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldSeatsRequest> for HoldSeatsSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::HoldSeatsRequest>
+                    for HoldSeatsSvc<T> {
                         type Response = super::Hold;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::HoldSeatsRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::HoldSeatsRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::hold_seats(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::hold_seats(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1889,8 +2157,14 @@ pub mod ticketing_server {
                         let method = HoldSeatsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1899,12 +2173,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetHold" => {
                     #[allow(non_camel_case_types)]
                     struct GetHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest> for GetHoldSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest>
+                    for GetHoldSvc<T> {
                         type Response = super::Hold;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::HoldRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::HoldRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_hold(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_hold(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1917,8 +2200,14 @@ pub mod ticketing_server {
                         let method = GetHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1927,12 +2216,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ExtendHold" => {
                     #[allow(non_camel_case_types)]
                     struct ExtendHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest> for ExtendHoldSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest>
+                    for ExtendHoldSvc<T> {
                         type Response = super::Hold;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::HoldRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::HoldRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::extend_hold(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::extend_hold(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1945,8 +2243,14 @@ pub mod ticketing_server {
                         let method = ExtendHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1955,12 +2259,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ReleaseHold" => {
                     #[allow(non_camel_case_types)]
                     struct ReleaseHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest> for ReleaseHoldSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::HoldRequest>
+                    for ReleaseHoldSvc<T> {
                         type Response = ();
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::HoldRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::HoldRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::release_hold(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::release_hold(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -1973,8 +2286,14 @@ pub mod ticketing_server {
                         let method = ReleaseHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -1983,12 +2302,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/QuoteHold" => {
                     #[allow(non_camel_case_types)]
                     struct QuoteHoldSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::QuoteHoldRequest> for QuoteHoldSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::QuoteHoldRequest>
+                    for QuoteHoldSvc<T> {
                         type Response = super::QuoteHoldResponse;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::QuoteHoldRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::QuoteHoldRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::quote_hold(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::quote_hold(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2001,8 +2331,14 @@ pub mod ticketing_server {
                         let method = QuoteHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2011,12 +2347,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/PlaceOrder" => {
                     #[allow(non_camel_case_types)]
                     struct PlaceOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::PlaceOrderRequest> for PlaceOrderSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::PlaceOrderRequest>
+                    for PlaceOrderSvc<T> {
                         type Response = super::Order;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::PlaceOrderRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PlaceOrderRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::place_order(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::place_order(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2029,8 +2376,14 @@ pub mod ticketing_server {
                         let method = PlaceOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2039,12 +2392,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/GetOrder" => {
                     #[allow(non_camel_case_types)]
                     struct GetOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest> for GetOrderSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest>
+                    for GetOrderSvc<T> {
                         type Response = super::Order;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::OrderRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::OrderRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::get_order(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::get_order(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2057,8 +2419,14 @@ pub mod ticketing_server {
                         let method = GetOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2067,12 +2435,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/CancelOrder" => {
                     #[allow(non_camel_case_types)]
                     struct CancelOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest> for CancelOrderSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest>
+                    for CancelOrderSvc<T> {
                         type Response = super::Order;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::OrderRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::OrderRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::cancel_order(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::cancel_order(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2085,8 +2462,14 @@ pub mod ticketing_server {
                         let method = CancelOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2095,12 +2478,23 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/PayOrder" => {
                     #[allow(non_camel_case_types)]
                     struct PayOrderSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::PayOrderRequest> for PayOrderSvc<T> {
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::PayOrderRequest>
+                    for PayOrderSvc<T> {
                         type Response = super::Payment;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::PayOrderRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PayOrderRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::pay_order(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::pay_order(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2113,8 +2507,14 @@ pub mod ticketing_server {
                         let method = PayOrderSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2123,12 +2523,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/ListPasses" => {
                     #[allow(non_camel_case_types)]
                     struct ListPassesSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest> for ListPassesSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::OrderRequest>
+                    for ListPassesSvc<T> {
                         type Response = super::PassList;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::OrderRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::OrderRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::list_passes(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::list_passes(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2141,8 +2550,14 @@ pub mod ticketing_server {
                         let method = ListPassesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
@@ -2151,12 +2566,21 @@ pub mod ticketing_server {
                 "/vestibule.api.v1.Ticketing/CheckIn" => {
                     #[allow(non_camel_case_types)]
                     struct CheckInSvc<T: Ticketing>(pub Arc<T>);
-                    impl<T: Ticketing> tonic::server::UnaryService<super::CheckInRequest> for CheckInSvc<T> {
+                    impl<T: Ticketing> tonic::server::UnaryService<super::CheckInRequest>
+                    for CheckInSvc<T> {
                         type Response = super::CheckInResult;
-                        type Future = BoxFuture<tonic::Response<Self::Response>, tonic::Status>;
-                        fn call(&mut self, request: tonic::Request<super::CheckInRequest>) -> Self::Future {
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::CheckInRequest>,
+                        ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
-                            let fut = async move { <T as Ticketing>::check_in(&inner, request).await };
+                            let fut = async move {
+                                <T as Ticketing>::check_in(&inner, request).await
+                            };
                             Box::pin(fut)
                         }
                     }
@@ -2169,20 +2593,38 @@ pub mod ticketing_server {
                         let method = CheckInSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(accept_compression_encodings, send_compression_encodings)
-                            .apply_max_message_size_config(max_decoding_message_size, max_encoding_message_size);
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
                         let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
                 }
-                _ => Box::pin(async move {
-                    let mut response = http::Response::new(tonic::body::Body::default());
-                    let headers = response.headers_mut();
-                    headers.insert(tonic::Status::GRPC_STATUS, (tonic::Code::Unimplemented as i32).into());
-                    headers.insert(http::header::CONTENT_TYPE, tonic::metadata::GRPC_CONTENT_TYPE);
-                    Ok(response)
-                }),
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
             }
         }
     }
