@@ -23,7 +23,9 @@ impl World {
                     }
                     Event::BallotEnded { from, to } => Some(format!("ballot over for {from} to {to}")),
                     Event::EntrantsInformed { from, to, news } => Some(match news {
-                        BallotNews::DrawMoved(at) => format!("draw at {} for {from} to {to}", list(at.map(time), "")),
+                        BallotNews::DrawMoved(at) => {
+                            format!("draw at {} for {from} to {to}", at.map(time).unwrap_or_default())
+                        }
                         BallotNews::DateCancelled(_) => format!("date cancelled for {from} to {to}"),
                         BallotNews::Entered | BallotNews::Message(..) => format!("{news:?} for {from} to {to}"),
                     }),

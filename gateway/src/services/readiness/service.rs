@@ -170,8 +170,7 @@ impl ReadinessService {
     /// The codes of the risks that would stop a ballot for this draft. Its draw cannot be changed after the first entry.
     pub(crate) async fn check_new_ballot(&self, draft: &Draft) -> Vec<&'static str> {
         let mut risks = Vec::new();
-        let plan = crate::drand::default_round();
-        let probe = tokio::time::timeout(PROBE_WAIT_MAX, self.is_drand_unreachable(&plan.source));
+        let probe = tokio::time::timeout(PROBE_WAIT_MAX, self.is_chain_unreachable(&Chain::KNOWN[0]));
         if probe.await.unwrap_or(true) {
             risks.push(Risk::BeaconUnreachable.code());
         }
@@ -278,12 +277,11 @@ impl ReadinessService {
     /// Another source than drand is entered by hand, so nothing has to reach it.
     async fn is_beacon_unreachable(&self, sale: &Sale) -> bool {
         let plan = sale.beacon.as_ref().filter(|_| sale.method == Method::Draw);
-        let Some(plan) = plan else { return false };
-        self.is_drand_unreachable(&plan.source).await
+        let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return false };
+        self.is_chain_unreachable(chain).await
     }
 
-    async fn is_drand_unreachable(&self, source: &str) -> bool {
-        let Some(chain) = Chain::of(source) else { return false };
+    async fn is_chain_unreachable(&self, chain: &'static Chain) -> bool {
         let Some(sources) = self.drand.get() else { return true };
         let known = self.probes.lock().get(chain.name).copied();
         if let Some((_, has_answered)) = known.filter(|(at, _)| at.elapsed() < PROBE_TTL) {
