@@ -3,6 +3,7 @@
 use crate::http::problem::Problem;
 use crate::pages::shared::chances::{chances_view, supply_view};
 use crate::pages::shared::pass_terms::terms_of_sale;
+use crate::pages::shared::position::people_ahead;
 use crate::pages::shared::showtime_context::{QueueContext, path_of, stale_notice};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use axum::response::Response;
@@ -58,6 +59,7 @@ pub(super) async fn render(
     let ticket = latest.filter(|ticket| !may_return(ticket));
     let state = state_of(context, ticket, round.state);
     let waiting = if state == BallotState::Waiting { ticket } else { None };
+    let ahead = waiting.and_then(|ticket| people_ahead(ticket, status));
     let view = BallotPage {
         show: context.show.clone(),
         pass_terms: terms_of_sale(&context.status),
@@ -73,7 +75,7 @@ pub(super) async fn render(
         is_signed_in: visit.signed_in().is_some(),
         ticket: ticket.map(|ticket| ticket.id().to_string()),
         // A drawn position also counts withdrawn entries.
-        place: waiting.and_then(|it| it.ahead).map(|ahead| (ballot.invited + ahead.max(1)).min(status.entries())),
+        place: ahead.map(|ahead| (ballot.invited + ahead + 1).min(status.entries())),
         chances: waiting.and_then(|ticket| chances_view(status, ticket)),
         message: status.view.message.clone().map(|text| Message { text, at: None }),
         takes_wheelchair_requests: supply_view(status).takes_wheelchair_requests,
