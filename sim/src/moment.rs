@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// A coverage probe for the queue or for accounts.
+/// A coverage probe for the queue, accounts or tours.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Moment {
     /// A buyer was called using capacity freed by an idle buyer.
@@ -21,6 +21,16 @@ pub enum Moment {
     SecondPlace,
     /// A buyer reached the seat limit because of their seats under another user id.
     SharedLimit,
+    /// A hold was refused because of a round's cap.
+    CapReached,
+    /// A hold was refused because the winners of a ballot needed the seats.
+    SeatsPromised,
+    /// The cancellation of a date released a basket.
+    BasketCancelled,
+    /// A waitlist's offer overtook an older entry with a worse place in the draw.
+    OfferedByDraw,
+    /// A waitlist offered a wheelchair space.
+    WheelchairOffered,
 }
 
 impl fmt::Display for Moment {
@@ -34,6 +44,11 @@ impl fmt::Display for Moment {
             Self::CodeUsed => "code-used",
             Self::SecondPlace => "second-place",
             Self::SharedLimit => "shared-limit",
+            Self::CapReached => "cap-reached",
+            Self::SeatsPromised => "seats-promised",
+            Self::BasketCancelled => "basket-cancelled",
+            Self::OfferedByDraw => "offered-by-draw",
+            Self::WheelchairOffered => "wheelchair-offered",
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use vestibule_engine::plan::{self, ExtraArea};
-use vestibule_engine::{SeatId, SeatMap};
+use vestibule_engine::{SEAT_WHEELCHAIR, SeatId, SeatMap};
 
 /// Standing areas: name, capacity and category. They are small, so that they sometimes sell out.
 const AREAS: [(&str, u32, &str); 2] = [("Terrace", 12, "Lower"), ("Gallery", 6, "Upper")];
@@ -16,6 +16,21 @@ pub(crate) fn layout(seats: usize) -> SeatMap {
         category: category.to_owned(),
     });
     plan::import_with_areas(plan.as_bytes(), &areas).expect("the generated plan is valid")
+}
+
+/// The number of ordinary seats in the [`club`]. It is also the id of the wheelchair space.
+pub(crate) const CLUB_SEATS: u32 = 2;
+
+/// A layout with one short row, which ends in a wheelchair space.
+pub(crate) fn club() -> SeatMap {
+    let mut map = layout(400);
+    map.areas.clear();
+    map.sections.truncate(1);
+    map.sections[0].rows.truncate(1);
+    let seats = &mut map.sections[0].rows[0].seats;
+    seats.truncate(CLUB_SEATS as usize + 1);
+    seats[CLUB_SEATS as usize].flags = SEAT_WHEELCHAIR;
+    map
 }
 
 /// The request that creates a venue with one row of seats, from `Stalls-1-1` on.

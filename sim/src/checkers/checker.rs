@@ -5,8 +5,8 @@ use crate::history::Ask;
 use crate::moment::Moment;
 use crate::player::CommandResult;
 use vestibule_engine::{
-    Event, HoldId, HoldSeats, HoldWithLatestTicket, IdentityCommand, JoinWaitlist, MoneyView, OrderId, OrderPart,
-    PlaceNamedOrder, RefundPasses, ReturnPasses, SaleAmendment, SalePatch, SeatChoice, SeatId, SettingValue,
+    EnterWaitlist, Event, HoldId, HoldSeats, HoldWithLatestTicket, IdentityCommand, JoinWaitlist, MoneyView, OrderId,
+    OrderPart, PlaceNamedOrder, RefundPasses, ReturnPasses, SaleAmendment, SalePatch, SeatChoice, SeatId, SettingValue,
     SettingsChange, ShardCommand, ShowtimeId, TransactionKind, TransactionState, UserId,
 };
 
@@ -176,7 +176,14 @@ fn sale_patch(values: &[SettingValue]) -> SalePatch {
 pub(super) fn joined_waitlist(command: &ShardCommand) -> Option<&JoinWaitlist> {
     match command {
         ShardCommand::JoinWaitlist(request) => Some(request),
-        ShardCommand::EnterWaitlist(args) => Some(&args.request),
+        _ => entered_waitlist(command).map(|args| &args.request),
+    }
+}
+
+/// The arguments of a command that joins a waitlist with a contact.
+pub(super) fn entered_waitlist(command: &ShardCommand) -> Option<&EnterWaitlist> {
+    match command {
+        ShardCommand::EnterWaitlist(args) | ShardCommand::RequestWheelchairSpace(args) => Some(args),
         _ => None,
     }
 }

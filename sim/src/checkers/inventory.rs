@@ -9,8 +9,8 @@ use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    AreaId, CounterPayment, Event, EventRecord, GetSeats, GetShowtime, GroupId, HoldId, OrderId, Places, SeatId,
-    ShardCommand, ShowtimeId, Timestamp, UserId,
+    AreaId, CounterPayment, Event, EventRecord, GetSeats, GetShowtime, GroupId, HoldId, OrderId, Places,
+    SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, SeatMap, ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,6 +46,8 @@ struct Venue {
     seats: Vec<Seat>,
     /// The seats that a correction has removed. They stay blocked, and count in no capacity.
     removed: usize,
+    /// The positions of the wheelchair spaces and companion seats.
+    accessible: Vec<usize>,
     areas: Vec<Area>,
     /// If cancelled, the group itself ends orders and releases seats.
     is_cancelled: bool,
@@ -84,6 +86,12 @@ pub struct Inventory {
     now: BTreeMap<GroupId, Timestamp>,
     /// The order of the exchange that is being applied, and the places of the hold that it has released.
     exchange: Option<(OrderId, Places)>,
+}
+
+/// The positions of a map's wheelchair spaces and companion seats.
+pub(super) fn accessible_seats(map: &SeatMap) -> Vec<usize> {
+    let seats = map.seats().enumerate().filter(|(_, seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) != 0);
+    seats.map(|(position, _)| position).collect()
 }
 
 /// The user who sent a command, if the command names one.
@@ -153,6 +161,7 @@ impl Inventory {
             {
                 venue.seats.resize(map.seat_count(), Seat::Free);
                 venue.removed = map.seats().filter(|it| it.is_removed()).count();
+                venue.accessible = accessible_seats(map);
             }
         }
         let Ask::Shard(command) = &reported.ask else { return };
@@ -163,8 +172,9 @@ impl Inventory {
                 let seats = vec![Seat::Free; request.seat_map.seat_count()];
                 let areas =
                     request.seat_map.areas.iter().map(|area| Area { capacity: area.capacity, ..Area::default() });
-                self.venues
-                    .insert(request.showtime, Venue { seats, removed: 0, areas: areas.collect(), is_cancelled: false });
+                let accessible = accessible_seats(&request.seat_map);
+                let venue = Venue { seats, removed: 0, accessible, areas: areas.collect(), is_cancelled: false };
+                self.venues.insert(request.showtime, venue);
             }
             _ => {}
         }
@@ -175,6 +185,12 @@ impl Inventory {
         let Some(venue) = self.venues.get(&showtime) else { return 0 };
         let seats = venue.seats.iter().filter(|seat| **seat == Seat::Free).count() as u64;
         seats + venue.areas.iter().map(|area| u64::from(area.capacity - area.held - area.sold)).sum::<u64>()
+    }
+
+    /// The number of free wheelchair spaces and companion seats in a showtime.
+    pub(super) fn free_accessible_seats(&self, showtime: ShowtimeId) -> u64 {
+        let Some(venue) = self.venues.get(&showtime) else { return 0 };
+        venue.accessible.iter().filter(|&&seat| venue.seats[seat] == Seat::Free).count() as u64
     }
 
     /// A showtime's active holds, including those of unpaid orders.

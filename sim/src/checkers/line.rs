@@ -4,19 +4,24 @@
 //!
 //! A buyer who missed the call keeps their position by rejoining, and is called first. No buyer is called
 //! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers, [`tours`] for rounds,
-//! and [`ballots`].
+//! [`ballots`], [`supply`] for caps and promises, and [`offers`] for a tour's waitlists.
 
 mod ballots;
 mod moments;
+mod offers;
 mod room;
+mod supply;
 #[cfg(test)]
 pub(super) mod tests;
+#[cfg(test)]
+mod tour_tests;
 mod tours;
 
 use super::draw::shuffled_index;
 use super::inventory::Inventory;
+use super::levels::Levels;
 use super::outages::{DeadlineShift, check_end};
-use super::{Checker, HoldRequest, Observation, changed_sale, hold_request};
+use super::{Checker, HoldRequest, Observation, accepted_command, changed_sale, hold_request};
 use crate::history::Ask;
 pub use crate::moment::Moment;
 use crate::player::{CommandResult, Played};
@@ -24,7 +29,8 @@ use room::{BuyerActivity, Reports};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     Event, EventRecord, GetShowtime, GetTicket, GroupId, HoldId, Method, Outcome, Places, QueueState, Refusal, Sale,
-    ShardCommand, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, UserId,
+    SettingValue, SettingsChange, ShardCommand, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, TourId,
+    UserId,
 };
 
 struct Ticket {
@@ -75,6 +81,11 @@ fn is_inside(state: TicketState) -> bool {
 /// Whether a ticket has ended.
 fn is_over(state: TicketState) -> bool {
     matches!(state, TicketState::Done | TicketState::Left | TicketState::Expired)
+}
+
+/// Whether a command has made this hold for a waitlist entry.
+fn is_offer(reported: &CommandResult, id: HoldId) -> bool {
+    reported.events.iter().any(|record| matches!(record.event, Event::WaitlistOffered { hold, .. } if hold == id))
 }
 
 fn burst(sale: &Sale) -> u64 {
@@ -340,6 +351,10 @@ pub struct Lines {
     dates_on_sale: BTreeSet<ShowtimeId>,
     /// The dates of tours, also those that are not on sale.
     dates: BTreeSet<ShowtimeId>,
+    tours: BTreeMap<TourId, supply::Tour>,
+    /// The sales outside tours that have been told to reserve wheelchair spaces.
+    reserving: BTreeSet<ShowtimeId>,
+    levels: Levels,
     /// Seats and holds.
     stock: Inventory,
     moments: Vec<Moment>,
@@ -355,7 +370,31 @@ impl Lines {
 
     /// The free seats that limit admission.
     fn free(&self, showtime: ShowtimeId) -> u64 {
-        Self::sales_of(showtime, &self.dates_on_sale).map(|sale| self.stock.free_places(sale)).sum()
+        match self.recount(showtime) {
+            Some(tour) if showtime.is_round() => tour.open(showtime),
+            _ => self.stock.free_places(showtime),
+        }
+    }
+
+    /// The free seats for which a queue must call. Outside tours, the end of a reservation is not tracked.
+    fn unreserved(&self, showtime: ShowtimeId) -> u64 {
+        let may_reserve = self.reserving.contains(&showtime) && self.levels.rules(showtime.group()).checks_supply;
+        self.free(showtime) - if may_reserve { self.stock.free_accessible_seats(showtime) } else { 0 }
+    }
+
+    fn note_reservation(&mut self, reported: &CommandResult) {
+        match accepted_command(reported) {
+            Some(ShardCommand::KeepAccessible(request)) if request.hours.is_some() => {
+                self.reserving.insert(request.showtime);
+            }
+            Some(ShardCommand::ChangeSettings(request)) => {
+                let is_reservation = |value: &SettingValue| matches!(value, SettingValue::AccessibleHours(Some(_)));
+                if matches!(&request.change, SettingsChange::Showtime(it) if it.values.iter().any(is_reservation)) {
+                    self.reserving.insert(request.showtime);
+                }
+            }
+            _ => {}
+        }
     }
 
     fn entry(&mut self, played: &Played) -> Result<(), String> {
@@ -364,6 +403,9 @@ impl Lines {
         self.times.insert(group, now);
         played.due.iter().try_for_each(|record| self.event(group, record, None))?;
         for reported in &played.commands {
+            self.levels.observe(group, reported);
+            self.begin_tour_command(reported);
+            self.note_reservation(reported);
             self.report(now, reported);
             self.note_invitation(now, reported);
             self.command(group, reported)?;
@@ -373,7 +415,7 @@ impl Lines {
             return Ok(());
         }
         for id in self.lines.keys().copied().filter(|id| id.group() == group).collect::<Vec<_>>() {
-            let free = self.free(id);
+            let free = self.unreserved(id);
             let holders = self.holders(id);
             let line = self.lines.get_mut(&id).ok_or("the showtime is unknown")?;
             line.record_sold_out(free);
@@ -406,6 +448,9 @@ impl Lines {
                     request.user, ticket.number, ticket.state
                 ));
             }
+            (command, Err(refusal @ (Refusal::CapReached { .. } | Refusal::SeatsPromised { .. }))) => {
+                return self.check_shortage(command, refusal);
+            }
             (command, Err(Refusal::NotAdmitted)) => {
                 if let Some((showtime, user, ticket @ Some(_))) = self.shopper(command)
                     && self.check_shopper(showtime, user, ticket).is_ok()
@@ -431,6 +476,13 @@ impl Lines {
         }
         let Some(showtime) = record.showtime else { return Ok(()) };
         self.track_tour(showtime, record, reported)?;
+        self.count_seats(showtime, &record.event)
+            .and_then(|()| self.apply_to_queue(showtime, record))
+            .and_then(|()| self.rank_offers(showtime, &record.event, reported))
+            .map_err(|what| format!("event {}: {what}", record.sequence))
+    }
+
+    fn apply_to_queue(&mut self, showtime: ShowtimeId, record: &EventRecord) -> Result<(), String> {
         let free = self.free(showtime);
         let is_call = matches!(record.event, Event::QueueAdmitted { .. } | Event::QueueRecalled { .. });
         let holders = if is_call { self.holders(showtime) } else { BTreeSet::new() };
@@ -439,8 +491,7 @@ impl Lines {
         if is_call {
             self.moments.extend(line.moments_of(&record.event));
         }
-        let checked = taken.and_then(|()| if is_call { line.check_capacity(free, &holders) } else { Ok(()) });
-        checked.map_err(|what| format!("event {}: {what}", record.sequence))
+        taken.and_then(|()| if is_call { line.check_capacity(free, &holders) } else { Ok(()) })
     }
 
     fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
@@ -462,7 +513,8 @@ impl Lines {
                         line.stalled_since = None;
                     }
                 }
-                (command, Event::SeatsHeld { hold, user, .. }) => {
+                // A hold can also cause an offer to its own buyer.
+                (command, Event::SeatsHeld { hold, user, .. }) if !is_offer(reported, *hold) => {
                     if let Some((showtime, _, ticket)) = self.shopper(command).filter(|(_, asker, _)| asker == user) {
                         self.check_shopper(showtime, *user, ticket)?;
                         self.tickets
@@ -476,7 +528,7 @@ impl Lines {
                     if *added != Places::default() =>
                 {
                     let ticket = self.tickets.get(&request.hold).copied().flatten();
-                    let queue = ticket.map(|it| it.showtime).or(record.showtime).unwrap_or_default();
+                    let queue = ticket.map(|it| it.queue.showtime()).or(record.showtime).unwrap_or_default();
                     self.check_shopper(queue, request.user, ticket.map(|it| it.number))?;
                 }
                 (ShardCommand::ClaimAdmission(request), Event::AdmissionClaimed { .. }) => {
@@ -548,6 +600,7 @@ impl Checker for Lines {
                         (line.state, line.cursor, joined)
                     )));
                 }
+                self.check_supply(showtime, &**replica).map_err(said)?;
                 let room = line.room(&self.holders(showtime));
                 if !(room.taken_min..=room.taken_max).contains(&view.active) {
                     return Err(said(format!(

@@ -26,6 +26,7 @@ pub mod families;
 pub mod formed;
 pub mod inventory;
 pub mod kept;
+mod levels;
 pub mod line;
 pub mod linearizable;
 pub mod log_time;
@@ -68,8 +69,8 @@ pub use crate::player::AppliedEntry;
 pub use checker::Checker;
 pub(crate) use checker::is_left_to_staff;
 use checker::{
-    HoldRequest, accepted_command, applied_changes, changed_sale, hold_request, joined_waitlist, ordered_hold,
-    taken_back, undone,
+    HoldRequest, accepted_command, applied_changes, changed_sale, entered_waitlist, hold_request, joined_waitlist,
+    ordered_hold, taken_back, undone,
 };
 pub use observation::{NodeObservation, Observation, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};

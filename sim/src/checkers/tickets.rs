@@ -86,7 +86,7 @@ impl Tickets {
         }
         let Some(place) = seen.place else {
             let has_turn = matches!(seen.state, TicketState::Called | TicketState::Shopping | TicketState::Done);
-            return if has_turn && !self.may_show_undone(id.showtime, asked_at) {
+            return if has_turn && !self.may_show_undone(id.queue.showtime(), asked_at) {
                 Err(format!("{id} is {:?} without a queue position", seen.state))
             } else {
                 Ok(())
@@ -96,7 +96,7 @@ impl Tickets {
         if known != place {
             return Err(format!("the position of {id} changed from {known} to {place}"));
         }
-        let other = *self.taken.entry((id.showtime, place)).or_insert(id);
+        let other = *self.taken.entry((id.queue.showtime(), place)).or_insert(id);
         if other != id {
             return Err(format!("{id} and {other} are both at position {place}"));
         }
@@ -105,7 +105,7 @@ impl Tickets {
 
     /// Records that a user received this ticket or was admitted with it.
     fn use_ticket(&mut self, id: TicketId, user: UserId) -> Result<(), String> {
-        let last = self.last_tickets.entry((id.showtime, user)).or_insert(id);
+        let last = self.last_tickets.entry((id.queue.showtime(), user)).or_insert(id);
         if id.number < last.number {
             return Err(format!("{user} used {id} after receiving the newer ticket {last}"));
         }

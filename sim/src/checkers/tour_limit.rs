@@ -1,14 +1,16 @@
 //! No hold, order or late payment takes a person or an address above a tour's limit, and the replicas count what the log's
-//! events add up to. In each round, a code or a confirmed address gives a place to one person.
+//! events add up to. In each round, a code or a confirmed address gives a place to one person, unless that
+//! person has closed their account. A cancelled date stops counting at once.
 //!
 //! In the simulator, a tour has only numbered seats, and its limit never changes.
 
+use super::levels::Levels;
 use super::sessions::identity_command;
 use super::{Checker, Observation, accepted_command};
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, GetBuyer, IdentityCommand, OrderId, Outcome, Places, SeatId, ShardCommand, ShowtimeId,
+    Event, EventRecord, GetBuyer, GroupId, IdentityCommand, OrderId, Outcome, Places, SeatId, ShardCommand, ShowtimeId,
     TourChange, TourId, TourLimit, UserId,
 };
 
@@ -17,6 +19,7 @@ pub(super) struct TourLimits {
     tours: BTreeMap<TourId, Tour>,
     /// The user who has joined a round with each code.
     codes: BTreeMap<(ShowtimeId, u128), UserId>,
+    levels: Levels,
 }
 
 #[derive(Default)]
@@ -26,6 +29,7 @@ struct Tour {
     seats: BTreeMap<(ShowtimeId, SeatId), Owner>,
     orders: BTreeMap<OrderId, Owner>,
     users: BTreeSet<UserId>,
+    cancelled: BTreeSet<ShowtimeId>,
 }
 
 #[derive(Clone)]
@@ -76,6 +80,7 @@ impl Tour {
             | Event::SeatsReleased { places, .. } => {
                 self.seats.retain(|(of, seat), _| *of != date || !places.seats.contains(seat));
             }
+            Event::ShowtimeCanceled { .. } => _ = self.cancelled.insert(date),
             _ => {}
         }
         Ok(())
@@ -87,15 +92,24 @@ impl TourLimits {
         let Some((date, tour)) = record.showtime.and_then(|id| Some((id, self.tours.get_mut(&id.tour()?)?))) else {
             return Ok(());
         };
+        if self.levels.rules(date.group()).releases_cancelled_baskets {
+            tour.seats.retain(|(of, _), _| !tour.cancelled.contains(of));
+        }
         tour.event(date, &record.event, reported).map_err(|what| format!("event {} of {date}: {what}", record.sequence))
     }
 
-    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
+    fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
+        self.levels.observe(group, reported);
         let accepted = accepted_command(reported);
         if let Some(ShardCommand::ChangeTour(request)) = accepted
-            && let TourChange::Create(_, limit, _) = request.change
+            && let TourChange::Create(_, limit, _) | TourChange::CreateCapped(_, limit, _) = request.change
         {
             self.tours.entry(request.tour).or_insert_with(|| Tour { limit, ..Tour::default() });
+        }
+        if accepted.is_some()
+            && let Some(IdentityCommand::WithdrawEntries(user)) = identity_command(&reported.ask)
+        {
+            self.codes.retain(|_, owner| owner != user);
         }
         if accepted.is_some()
             && let Some(IdentityCommand::Qualify { showtime, user, credentials, joins: true }) =
@@ -118,7 +132,7 @@ impl Checker for TourLimits {
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         observation.played.iter().try_for_each(|played| {
             played.due.iter().try_for_each(|record| self.event(record, None))?;
-            played.commands.iter().try_for_each(|reported| self.command(reported))
+            played.commands.iter().try_for_each(|reported| self.command(played.group, reported))
         })
     }
 
@@ -141,7 +155,6 @@ impl Checker for TourLimits {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use vestibule_engine::GroupId;
 
     fn give(tour: &mut Tour, date: u16, user: u128, email: &str) -> Result<(), String> {
         let places = Places { seats: [SeatId(0)].into_iter().collect(), areas: Vec::new() };

@@ -1,13 +1,16 @@
 //! Waitlist invariants, recomputed from the log's events. Among equivalent entries, the oldest gets the first offer. An
-//! offer matches its request, and no entry is lost.
+//! offer matches its request, no entry is lost, and none that has an email address ends without a notice.
+//!
+//! The queue checker knows the order of a tour's entries, which follows the draw.
 
-use super::{Checker, Observation, changed_sale, joined_waitlist, taken_back};
+use super::levels::Levels;
+use super::{Checker, Observation, accepted_command, changed_sale, entered_waitlist, joined_waitlist, taken_back};
 use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Event, EventRecord, GetWaitlist, HoldId, JoinWaitlist, OfferId, OrderId, Places, Sale, ShardCommand, ShowtimeId,
-    UserId,
+    Event, EventRecord, GetEndedWaitlistEntry, GetWaitlist, HoldId, JoinWaitlist, News, OfferId, OrderId, Outcome,
+    Places, Sale, ShardCommand, ShowtimeId, UserId,
 };
 
 struct Entry {
@@ -15,6 +18,8 @@ struct Entry {
     user: UserId,
     wish: JoinWaitlist,
     offered: Option<HoldId>,
+    /// The address that is owed a notice if the entry ends without an order.
+    email: Option<String>,
 }
 
 impl Entry {
@@ -68,14 +73,26 @@ pub struct Waitlist {
     entries: BTreeMap<OfferId, Entry>,
     /// Entries that have ended.
     gone: BTreeMap<OfferId, UserId>,
+    /// The addresses of ended entries, which a relay must be able to read.
+    notices: BTreeMap<OfferId, String>,
+    levels: Levels,
 }
 
 impl Waitlist {
     fn entry(&mut self, played: &Played) -> Result<(), String> {
         played.due.iter().try_for_each(|record| self.event(record, None))?;
-        let reported =
-            played.commands.iter().flat_map(|reported| reported.events.iter().map(move |record| (record, reported)));
-        { reported }.try_for_each(|(record, reported)| self.event(record, Some(reported)))
+        for reported in &played.commands {
+            self.levels.observe(played.group, reported);
+            reported.events.iter().try_for_each(|record| self.event(record, Some(reported)))?;
+            // A repeated request replaces the contact without an event.
+            if let Some(args) = accepted_command(reported).and_then(entered_waitlist)
+                && let Ok(Outcome::Waitlisted { entry, .. }) = &reported.reply.result
+                && let Some(entry) = self.entries.get_mut(entry)
+            {
+                entry.email = args.contact.as_ref().and_then(|contact| contact.email.clone());
+            }
+        }
+        Ok(())
     }
 
     fn event(&mut self, record: &EventRecord, reported: Option<&CommandResult>) -> Result<(), String> {
@@ -168,7 +185,13 @@ impl Waitlist {
                 if known.any(|known| known >= entry) {
                     return Err("the entry id is not greater than all earlier ids".into());
                 }
-                let entered = Entry { showtime: request.showtime, user: *user, wish: request.clone(), offered: None };
+                let entered = Entry {
+                    showtime: request.showtime,
+                    user: *user,
+                    wish: request.clone(),
+                    offered: None,
+                    email: None,
+                };
                 self.entries.insert(*entry, entered);
             }
             Event::WaitlistOffered { entry: id, user, hold, places, .. } => {
@@ -179,8 +202,11 @@ impl Waitlist {
                         entry.user, entry.wish
                     ));
                 }
-                let passed = self.entries.range(..*id).find(|(_, other)| self.could_have(other, entry));
-                if let Some((passed, _)) = passed {
+                let follows_draw = entry.showtime.tour().is_some() && self.levels.rules(id.group()).ranks_waitlists;
+                if !follows_draw
+                    && let Some((passed, _)) =
+                        self.entries.range(..*id).find(|(_, other)| self.could_have(other, entry))
+                {
                     return Err(format!("the offer skipped the older eligible entry {passed}"));
                 }
                 self.entries.entry(*id).and_modify(|entry| entry.offered = Some(*hold));
@@ -190,7 +216,13 @@ impl Waitlist {
                 gone.offered.ok_or("the accepted entry has no offer")?;
             }
             Event::WaitlistExpired { entry, user } | Event::WaitlistLeft { entry, user } => {
-                drop(self.end(*entry, *user)?)
+                let gone = self.end(*entry, *user)?;
+                if self.levels.rules(entry.group()).emails_ended_entries {
+                    self.notices.extend(gone.email.map(|email| (*entry, email)));
+                }
+            }
+            Event::WaitlistInformed { entry, news: News::CalledOff, .. } => {
+                self.entries.entry(*entry).and_modify(|entry| entry.email = None);
             }
             _ => {}
         }
@@ -236,6 +268,12 @@ impl Checker for Waitlist {
                     return Err(format!("node {node}: {id} is still on the waitlist after being removed"));
                 }
             }
+            for (&id, email) in self.notices.iter().filter(|(id, _)| id.group() == *group) {
+                let ended = replica.ask(GetEndedWaitlistEntry(id))?;
+                if ended.is_none_or(|ended| ended.contact.email.as_ref() != Some(email)) {
+                    return Err(format!("node {node}: {id} has ended, but no relay can tell {email}"));
+                }
+            }
         }
         Ok(())
     }
@@ -246,7 +284,10 @@ mod tests {
     use super::super::stage::{PRICE, Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
-    use vestibule_engine::{HoldId, LeaveWaitlist, Method, ReleaseHold, SalePatch, SeatId, ShardAnswer, UpdateSale};
+    use vestibule_engine::{
+        Contact, ENDED_ENTRY_RETENTION, EnterWaitlist, HoldId, LEVEL_MAX, LanguageCode, LeaveWaitlist, Method,
+        RaiseLevel, ReleaseHold, SalePatch, SeatId, ShardAnswer, UpdateSale,
+    };
 
     const ANN: UserId = UserId(7);
 
@@ -358,6 +399,31 @@ mod tests {
         without(|event| matches!(event, Event::SeatsHeld { user: UserId(1), .. }))
             .expect_err("the first buyer holds no seat");
         without(|event| matches!(event, Event::SaleUpdated)).expect_err("the first buyer's seat limit is eight");
+    }
+
+    #[test]
+    fn detects_ending_without_a_notice() {
+        let (mut stage, observation) = full();
+        let showtime = stage.showtime();
+        let user = UserId(4);
+        let request = JoinWaitlist { showtime, user, quantity: 2, category: None, together: false };
+        let email = Some("dan@example.org".to_owned());
+        let contact =
+            Contact { language: LanguageCode::USUAL, email, phone: None, push: None, place_code: String::new() };
+        let raised = stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+        let entered =
+            stage.run(ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: Some(contact) })));
+        let entry = OfferId::new(stage.group(), 4);
+        let left = stage.run(ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user }));
+        let mut checker = Waitlist::default();
+        checker.observe(&joined([observation, raised, entered, left])).expect("the history is valid");
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
+        checker.finish(&last).expect("the replica has kept the address");
+
+        stage.tick(2 * ENDED_ENTRY_RETENTION.0);
+        checker.entries.clear();
+        let what = checker.finish(&last).expect_err("the replica has lost the address");
+        assert!(what.contains("no relay can tell dan@example.org"), "{what}");
     }
 
     #[test]

@@ -20,6 +20,7 @@ pub(super) mod category {
     pub(crate) const PROVIDER: &str = "payment provider";
     pub(crate) const UPGRADES: &str = "upgrades";
     pub(crate) const RELAYS: &str = "relays";
+    pub(crate) const PROBES: &str = "coverage probes";
 }
 
 /// This many consecutive seeds target every crash point twice.
@@ -100,6 +101,9 @@ const BOX_OFFICE: &[&str] = &[
     "box-office/void",
 ];
 
+/// Cases of tours that must occur at least once. See `Moment`.
+const TOURS: &[&str] = &["basket-cancelled", "cap-reached", "offered-by-draw", "seats-promised", "wheelchair-offered"];
+
 /// Other cases that must occur at least once.
 const OTHERS: &[&str] = &["pages/signed-in", "pages/signed-out", "pages/tickets-shown", "process-pause"];
 
@@ -144,6 +148,7 @@ impl Coverage {
             (category::PROVIDER, WEBHOOKS.to_vec()),
             (category::UPGRADES, UPGRADES.to_vec()),
             (category::RELAYS, RELAYS.to_vec()),
+            (category::PROBES, TOURS.to_vec()),
         ];
         let all =
             required.into_iter().flat_map(|(category, names)| names.into_iter().map(move |name| (category, name)));

@@ -100,7 +100,7 @@ fn print_stats(summary: &Summary) {
         (category::PROVIDER, list(&summary.webhooks)),
         (category::UPGRADES, list(&summary.upgrades)),
         (category::RELAYS, list(&summary.relays)),
-        ("coverage probes", list(&summary.moments)),
+        (category::PROBES, list(&summary.moments)),
     ] {
         if !counts.is_empty() {
             say!("{COUNTERS}{category}:{counts}");

@@ -214,6 +214,11 @@ pub(crate) const DEMANDS: &[(Demand, &str)] = &[
     (Demand::Came(Moment::CodeUsed), "a used code was refused"),
     (Demand::Came(Moment::SecondPlace), "a second place was refused"),
     (Demand::Came(Moment::SharedLimit), "seats under another id counted for the limit"),
+    (Demand::Came(Moment::CapReached), "a hold was refused because of a cap"),
+    (Demand::Came(Moment::SeatsPromised), "a hold was refused because of a promise to winners"),
+    (Demand::Came(Moment::BasketCancelled), "a cancellation released a basket"),
+    (Demand::Came(Moment::OfferedByDraw), "an offer followed the draw"),
+    (Demand::Came(Moment::WheelchairOffered), "a wheelchair space was offered"),
 ];
 
 /// Every pattern with its meaning, except the aliases.

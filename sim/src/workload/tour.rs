@@ -1,6 +1,8 @@
-//! Tour workload. A few buyers with shared codes and addresses compete for the few seats of three dates, in a presale and a
-//! general sale. Some pay late, when the next round has opened. One date is added during the sale, and one is cancelled.
-//! In half of the runs, the presale is a ballot with a slow relay. The dates restrict their passes.
+//! Tour workload. Staff sell the few seats of three dates, in a presale and a general sale, to the buyers in [`fans`]. One
+//! date is added during the sale, and one is cancelled. The rounds may have caps, which change. In half of the runs, the
+//! presale is a ballot with a slow relay, whose invitations may outlast it. The dates restrict their passes.
+
+mod fans;
 
 use super::cancellation::refund_order;
 use super::closing::{due, order};
@@ -10,34 +12,26 @@ use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
 use crate::plan::FirstRound;
-use crate::venue::layout;
-use futures::future::join_all;
+use crate::venue::club;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    ActivateShowtime, AddressKey, Admission, ApplyChanges, CancelShowtime, ChangeTour, ClaimAdmission, CreateShowtime,
-    CreateTour, CreateVenue, Credentials, DirectoryCommand, Gate, GetReachable, GetTicket, HoldSeats, IdentityCommand,
-    InvitationResult, LanguageCode, LineId, Method, Millis, NewRound, OpenQueue, Outcome, PassHolder, PassTerms,
-    PaymentId, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Planned, RecordPayment, RecordRefund, Sale, SaleAudience,
-    ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatChoice, SeatId, SeatMap, ShardCommand, ShowtimeChange,
-    ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, TourChange, TourId, TourLimit, TourTarget,
-    TransferPass, TransferPolicy, UserId, VenueId,
+    ActivateShowtime, Admission, ApplyChanges, CancelShowtime, CappedRound, ChangeTour, CreateShowtime, CreateTour,
+    CreateVenue, DirectoryCommand, EntrantGroup, EntrantMessage, Gate, GetReachable, IdentityCommand, InvitationResult,
+    Method, Millis, NewRound, OpenQueue, Outcome, PassTerms, PaymentId, PaymentOutcome, Planned, RecordRefund,
+    RoundCap, Sale, SaleAudience, ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatMap, ShardCommand,
+    ShowtimeChange, ShowtimeId, TicketId, Timestamp, TourChange, TourId, TourLimit, TourTarget, TransferPolicy, UserId,
+    VenueId, WaitlistTerms,
 };
 
 /// The percentage of runs with staff that have a tour.
 const SHARE: u64 = 40;
-/// The start of a range of user ids that no other client uses.
-const FIRST_BUYER: u128 = 920_000;
-const BUYERS: u128 = 7;
 /// Fewer than there are buyers, so that some share one.
 const CODES: u128 = 5;
-const ADDRESSES: u128 = 3;
-const SEATS: u32 = 3;
 const LIMIT: u32 = 2;
 const BY: UserId = UserId(1);
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
-const POLLS_MAX: usize = 30;
 const BALLOT_TURN: Millis = Millis(1_200);
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -51,7 +45,7 @@ struct Tour {
     has_ballot: bool,
 }
 
-/// Sells one tour in some runs.
+/// Sells one tour in some runs. A scenario that asks for tours gets one after another.
 pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
     settle_all(&client, &shop, &mut dice).await;
     if shop.tour.is_none() && !dice.percent(SHARE) {
@@ -63,7 +57,10 @@ pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
         // The run must not end before the refunds are paid.
         let _running = shop.cancellation.try_read();
         if let Some(tour) = Tour::create(&client, &shop, catalogue, &mut dice).await {
-            return tour.sell(&mut dice).await;
+            tour.sell(&mut dice).await;
+            if shop.tour.is_none() {
+                return;
+            }
         }
     }
 }
@@ -119,16 +116,18 @@ fn round(method: Method, admits: SaleAudience, dice: &mut Dice) -> NewRound {
     NewRound::new(String::new(), sale(method), Gate { admits, needs_work: false }, secret)
 }
 
+/// A cap, in this percentage of cases.
+fn cap(percent: u64, dice: &mut Dice) -> Option<RoundCap> {
+    let tickets = RoundCap::Tickets(dice.within(1..=4) as u32);
+    let share = RoundCap::Percent(dice.within(34..=90) as u8);
+    dice.percent(percent).then(|| *dice.pick(&[tickets, share]))
+}
+
 impl Tour {
     async fn create(client: &Client, shop: &Shop, catalogue: Arc<SaleCatalogue>, dice: &mut Dice) -> Option<Self> {
         let create = DirectoryCommand::CreateTour(CreateTour { event: catalogue.event, dedicated_until: None });
         let Outcome::TourCreated { tour: id } = client.directory(create).await?.ok()? else { return None };
-        let mut map = layout(100);
-        map.areas.clear();
-        map.sections.truncate(1);
-        map.sections[0].rows.truncate(1);
-        map.sections[0].rows[0].seats.truncate(SEATS as usize);
-        let map = Arc::new(map);
+        let map = Arc::new(club());
         let organisation = catalogue.organisation;
         let [name, city, country] = ["The Club", "Here", "There"].map(str::to_owned);
         let request = CreateVenue { by: BY, organisation, name, city, country, map: map.clone() };
@@ -151,12 +150,8 @@ impl Tour {
             presale.gate.admits = SaleAudience::Confirmed;
             presale.ballot_turn = Some(BALLOT_TURN);
         }
-        tour.change(TourChange::Create(
-            organisation,
-            TourLimit { seats_max: Some(LIMIT), counts_addresses: true },
-            vec![presale],
-        ))
-        .await?;
+        let limit = TourLimit { seats_max: Some(LIMIT), counts_addresses: true };
+        tour.add_round(presale, cap(50, dice), |round| TourChange::create(organisation, limit, vec![round])).await?;
         Some(tour)
     }
 
@@ -168,9 +163,24 @@ impl Tour {
         self.send(ShardCommand::ChangeTour(Box::new(ChangeTour { tour: self.id, change }))).await
     }
 
+    /// Sends the change that creates a round. Before a rolling upgrade has finished, a cap is refused and left out.
+    async fn add_round(
+        &self,
+        round: NewRound,
+        cap: Option<RoundCap>,
+        to_change: impl Fn(CappedRound) -> TourChange,
+    ) -> Option<Outcome> {
+        let change = to_change(CappedRound { round: round.clone(), cap });
+        let command = ShardCommand::ChangeTour(Box::new(ChangeTour { tour: self.id, change }));
+        match self.client.shard(self.id.group(), command).await? {
+            Err(_) if cap.is_some() => self.change(to_change(CappedRound { round, cap: None })).await,
+            result => result.ok(),
+        }
+    }
+
     async fn add_date(&self, day: u32) -> Option<ShowtimeId> {
         let starts_at = Timestamp((EPOCH + 24 * HOUR * (400 + day)).as_millis() as u64);
-        let sale = sale(Method::Fifo);
+        let sale = Sale { waitlist: true, ..sale(Method::Fifo) };
         let schedule = ScheduleShowtime {
             by: BY,
             event: self.catalogue.event,
@@ -206,8 +216,14 @@ impl Tour {
             0 => PassTerms { transfers: TransferPolicy::Never, code_hours: None, checks_names: true },
             _ => PassTerms { transfers: TransferPolicy::FromHours(1), code_hours: Some(1), checks_names: false },
         };
-        let start = ShowtimeChange::Start(starts_at, 1);
-        self.apply(showtime, vec![ShowtimeChange::PassTerms(terms), start, ShowtimeChange::JoinTour]).await?;
+        let changes = vec![
+            ShowtimeChange::PassTerms(terms),
+            ShowtimeChange::WaitlistTerms(WaitlistTerms { offer_ttl: Millis(0), is_open: true }),
+            ShowtimeChange::AccessibleHours(2),
+            ShowtimeChange::Start(starts_at, 1),
+            ShowtimeChange::JoinTour,
+        ];
+        self.apply(showtime, changes).await?;
         Some(showtime)
     }
 
@@ -239,12 +255,13 @@ impl Tour {
         let second = self.add_date(1).await;
         let presale = self.id.first_round();
         self.send(ShardCommand::Identity(Box::new(IdentityCommand::AddCodes(presale, (0..CODES).collect())))).await;
-        self.change(TourChange::AddRound(round(Method::Draw, SaleAudience::Anybody, dice))).await;
+        self.add_round(round(Method::Draw, SaleAudience::Anybody, dice), cap(25, dice), TourChange::add_round).await;
 
-        let buyers: Vec<_> = (0..BUYERS).map(|number| self.buy(number, Dice::new(dice.number(), "fan"))).collect();
-        let first_round = if self.has_ballot { 2_000..=4_500 } else { 500..=1_500 };
-        let pauses = [400..=700, first_round, 300..=1_500, 1_000..=2_500].map(|range| dice.millis(range));
+        let fans = self.attract_fans(Dice::new(dice.number(), "fans"));
         let relay = self.send_invitations(Dice::new(dice.number(), "relay"));
+        let planner = self.change_plans(Dice::new(dice.number(), "planner"));
+        let first_round = if self.has_ballot { 800..=4_500 } else { 500..=1_500 };
+        let pauses = [400..=700, first_round, 300..=3_000, 500..=2_500].map(|range| dice.millis(range));
         let organise = async {
             sleep(pauses[0]).await;
             self.send(ShardCommand::OpenQueue(OpenQueue { showtime: presale })).await;
@@ -253,8 +270,8 @@ impl Tour {
             sleep(pauses[2]).await;
             self.add_date(2).await;
             if let Some(second) = second {
-                // The date is brought forward, so that its codes appear and its transfers begin. The version must
-                // exceed that of the directory, whose start a relay may have stored meanwhile.
+                // The date is brought forward, so that its codes appear, its transfers begin and its wheelchair space goes
+                // on general sale. The version must exceed that of the directory, whose start a relay may have stored.
                 let start = ShowtimeChange::Start(Timestamp((EPOCH + HOUR).as_millis() as u64), 100);
                 self.apply(second, vec![start]).await;
             }
@@ -264,106 +281,30 @@ impl Tour {
                 cancel(&self.client, first).await;
             }
         };
-        futures::join!(join_all(buyers), organise, relay);
+        futures::join!(fans, organise, relay, planner);
         settle_all(&self.client, &self.shop, dice).await;
     }
 
-    /// Joins both rounds, and shops in each turn.
-    async fn buy(&self, number: u128, mut dice: Dice) {
-        let user = UserId(FIRST_BUYER + number);
-        let email = format!("fan{}@example.org", number % ADDRESSES);
-        let turns = [0, 1].map(|index| {
-            let mut dice = Dice::new(dice.number(), "turn");
-            let code = (index == 0).then_some(number % CODES);
-            let email = &email;
-            async move {
-                sleep(dice.millis(0..=600)).await;
-                let is_absent = self.has_ballot && index == 0 && dice.percent(40);
-                let Some(ticket) = self.wait_for_turn(self.id.round(index), user, code, is_absent).await else {
-                    return;
-                };
-                let purchases = [0..=300, 200..=1_900].map(|delay| {
-                    self.purchase(user, ticket, email, dice.millis(delay), Dice::new(dice.number(), "purchase"))
-                });
-                join_all(purchases).await;
-            }
-        });
-        join_all(turns).await;
-    }
-
-    async fn wait_for_turn(
-        &self,
-        showtime: ShowtimeId,
-        user: UserId,
-        code: Option<u128>,
-        is_absent: bool,
-    ) -> Option<TicketNumber> {
-        let credentials = match self.has_ballot {
-            true => Credentials { address: code.map(AddressKey), ..Credentials::default() },
-            false => Credentials { code, ..Credentials::default() },
-        };
-        let join =
-            ShardCommand::Identity(Box::new(IdentityCommand::Qualify { showtime, user, credentials, joins: true }));
-        let Outcome::Queued { ticket, .. } = self.send(join.clone()).await? else {
-            return None;
-        };
-        let number = ticket.number;
-        for _ in 0..POLLS_MAX {
-            sleep(POLL_INTERVAL).await;
-            let Some(Some(ticket)) = self.client.query(GetTicket { showtime, number }, true).await else { continue };
-            match ticket.state {
-                TicketState::Prequeue | TicketState::Waiting => {}
-                TicketState::Called if is_absent => {}
-                // A winner who has missed their turn tries to enter again.
-                TicketState::Expired if is_absent => return self.send(join).await.and(None),
-                TicketState::Called => {
-                    let claim = ClaimAdmission { showtime, user, ticket: number };
-                    return self.send(ShardCommand::ClaimAdmission(claim)).await.map(|_| number);
-                }
-                _ => return None,
-            }
+    /// Makes the changes that only some tours have: a third round that is removed again, a message and new caps.
+    async fn change_plans(&self, mut dice: Dice) {
+        let mut spare = None;
+        if dice.percent(20) {
+            spare = self.change(TourChange::AddRound(round(Method::Fifo, SaleAudience::Anybody, &mut dice))).await;
         }
-        None
-    }
-
-    /// Holds seats on a random date, orders them, and pays at once, too late or never.
-    async fn purchase(
-        &self,
-        user: UserId,
-        ticket: TicketNumber,
-        email: &str,
-        delay: Duration,
-        mut dice: Dice,
-    ) -> Option<Outcome> {
-        sleep(delay).await;
-        let showtime = self.id.date(dice.within(0..=2) as u16);
-        let first = dice.within(0..=u64::from(SEATS) - 1) as u32;
-        let seats = (first..SEATS).take(dice.within(1..=2) as usize).map(SeatId).collect();
-        let hold = HoldSeats { showtime, user, ticket: Some(ticket), channel: None, choice: SeatChoice::Named(seats) };
-        let Outcome::Held { hold } = self.send(ShardCommand::HoldSeats(hold)).await? else { return None };
-        let place = PlaceOrder { hold: hold.hold, user, email: email.to_owned() };
-        let place = match dice.percent(85) {
-            true => ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: place, name: "Ann".to_owned() }),
-            false => ShardCommand::PlaceOrder(place),
-        };
-        let Outcome::Ordered { order } = self.send(place).await? else { return None };
-        self.shop.unsettled_tour().orders.push(order.order);
-        match dice.within(0..=9) {
-            0 => return None,
-            1..=5 => sleep(dice.millis(1_500..=4_000)).await,
-            _ => {}
+        sleep(dice.millis(0..=4_000)).await;
+        if let Some(Outcome::ShowtimeCreated { showtime, .. }) = spare {
+            self.change(TourChange::RemoveRound(showtime.own_queue())).await;
         }
-        let payment = PaymentId(dice.number());
-        let paid =
-            RecordPayment { order: order.order, payment, outcome: PaymentOutcome::Succeeded, amount: order.total };
-        self.send(ShardCommand::RecordPayment(paid)).await;
-        let gift = TransferPass {
-            order: order.order,
-            line_id: LineId::seat(SeatId(first)),
-            from: PassHolder::Buyer,
-            email: "friend@example.org".to_owned(),
-            language: LanguageCode::USUAL,
-        };
-        self.send(ShardCommand::TransferPass(gift)).await
+        if self.has_ballot && dice.percent(50) {
+            let group = *dice.pick(&[EntrantGroup::Everybody, EntrantGroup::Waiting, EntrantGroup::Invited]);
+            let message = EntrantMessage { group, subject: "News".to_owned(), text: "We may add a date.".to_owned() };
+            self.change(TourChange::WriteToEntrants(self.id.first_round().own_queue(), message)).await;
+        }
+        for index in [0, 1] {
+            if dice.percent(30) {
+                self.change(TourChange::SetCap(self.id.round(index).own_queue(), cap(60, &mut dice))).await;
+            }
+            sleep(dice.millis(0..=2_000)).await;
+        }
     }
 }

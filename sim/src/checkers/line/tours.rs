@@ -1,6 +1,6 @@
 //! The queues of a tour are its rounds. They sell the seats of all its dates, and only one of them calls buyers.
 //!
-//! In the simulator, only the opening of another round closes a round, and only a first round is a ballot.
+//! In the simulator, a round closes only when another opens or it is removed, and only a first round is a ballot.
 
 use super::ballots::Ballot;
 use super::{Lines, QueueModel};
@@ -27,6 +27,12 @@ impl Lines {
     ) -> impl Iterator<Item = ShowtimeId> + use<> {
         let of_tour: Vec<_> = dates.iter().copied().filter(|date| date.is_same_sale(queue)).collect();
         of_tour.into_iter().chain((!queue.is_round()).then_some(queue))
+    }
+
+    /// The round that calls buyers in the tour of a round or a date.
+    pub(super) fn calling_round(&self, id: ShowtimeId) -> Option<ShowtimeId> {
+        let calls = |line: &QueueModel| matches!(line.state, QueueState::Open | QueueState::Paused);
+        self.lines.iter().find(|(other, line)| other.is_same_sale(id) && calls(line)).map(|(round, _)| *round)
     }
 
     /// The round in which a user is shopping with this ticket. Without one, it is the showtime itself.
@@ -63,23 +69,24 @@ impl Lines {
                 let Some(ShardCommand::ChangeTour(request)) = reported.and_then(accepted_command) else {
                     return Err(format!("no command created the round {id}"));
                 };
+                let index = (id.0 - tour.first_round().0) as usize;
                 let round = match &request.change {
-                    TourChange::Create(_, _, rounds) => rounds.get((id.0 - tour.first_round().0) as usize),
+                    TourChange::Create(_, _, rounds) => rounds.get(index),
+                    TourChange::CreateCapped(_, _, rounds) => rounds.get(index).map(|capped| &capped.round),
                     TourChange::AddRound(round) => Some(round),
+                    TourChange::AddCappedRound(capped) => Some(&capped.round),
                     _ => None,
                 };
                 let round = round.ok_or_else(|| format!("the command does not describe the round {id}"))?;
                 let mut line = QueueModel::new(round.sale.clone(), record.at);
-                if let (Some(turn), TourChange::Create(_, limit, _)) = (round.ballot_turn, &request.change) {
-                    let limit = u64::from(limit.seats_max.ok_or("a ballot has no limit")?);
+                if let Some(turn) = round.ballot_turn {
+                    let limit = self.tours.get(&tour).ok_or("the tour is unknown")?.limit;
                     line.ballot = Some(Ballot { turn, limit, sent_at: BTreeMap::new() });
                 }
                 self.lines.insert(id, line);
             }
             (Event::QueueOpened, true) => {
-                let calls = |line: &QueueModel| matches!(line.state, QueueState::Open | QueueState::Paused);
-                if let Some((other, _)) = self.lines.iter().find(|(other, line)| other.is_same_sale(id) && calls(line))
-                {
+                if let Some(other) = self.calling_round(id) {
                     return Err(format!("{id} opened while {other} was calling buyers"));
                 }
             }
