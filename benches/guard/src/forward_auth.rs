@@ -59,13 +59,9 @@ async fn start_gateway() -> Result<(SocketAddr, Vec<String>)> {
     let room = sale.create("/api/v1/rooms", json!({"name": "Shop", "returnUrls": ["https://shop.example/"]})).await?;
     let id = text_of(&room, "roomId")?;
     let secret = text_of(&room, "secret")?;
-    let showtime = text_of(&room, "showtimeId")?.parse()?;
+    let queue = text_of(&room, "showtimeId")?.parse()?;
     let request = |number| {
-        let session = Session::new(
-            TicketId { queue: showtime.own_queue(), number: TicketNumber(number) }.to_string(),
-            SESSION_END,
-            false,
-        );
+        let session = Session::new(TicketId { queue, number: TicketNumber(number) }.to_string(), SESSION_END, false);
         let cookie = session.sign(Signer::new(&id, &secret, None), None);
         format!(
             "GET /guard/{id}?mode=status HTTP/1.1\r\nhost: gateway\r\nx-forwarded-for: 203.0.113.9\r\n\

@@ -124,7 +124,7 @@ async fn cloudflare_client_polls_until_it_is_admitted() {
 async fn cloudflare_client_joins_again_if_the_queue_lacks_its_ticket() {
     let site = GuardedSite::new(json!({})).await;
     // The cookie of a client that joined after the backup from which the queue was restored.
-    let ticket = TicketId { queue: site.run.parse().unwrap().own_queue(), number: TicketNumber(5) };
+    let ticket = TicketId { queue: site.run.parse().unwrap(), number: TicketNumber(5) };
     let cookie = Signer::new(&site.id, &site.secret, None).sign("waiting", &format!("{ticket}.{}", UserId(7)), "");
     let mut client = site.visitor();
     client.cookies.insert("__cfwaitingroom".to_owned(), cookie);
