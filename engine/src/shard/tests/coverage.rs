@@ -15,6 +15,7 @@ const TRANSCRIPTS: [&str; 30] = [
     include_str!("supply.rs"),
     include_str!("settings.rs"),
     include_str!("tours.rs"),
+    include_str!("rounds.rs"),
     include_str!("accounting.rs"),
     include_str!("jobs.rs"),
     include_str!("pricing.rs"),

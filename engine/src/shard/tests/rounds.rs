@@ -32,17 +32,17 @@ fn limits(shard: &Shard) -> String {
 #[test]
 fn no_command_lets_two_rounds_open_together() {
     check(expect![[r#"
-        0s org tour create fifo opens=50s  => done
-        0s org sale fifo on=date1          => created
-        0s org tour round fifo opens=90s   => created
-        0s org tour rename Fans on=round2  => done
-        1s org tour round fifo opens=90s   => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
-        1s org update opens=90s on=round1  => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
-        1s org update opens=90s on=date1   => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
-        2s org close on=round2             => done
-        2s org tour round fifo opens=90s   => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
-        3s org tour remove on=round2       => done
-        3s org tour round fifo opens=90s   => created
+        0s org tour create fifo opens=50s => done
+        0s org sale fifo on=date1         => created
+        0s org tour round fifo opens=90s  => created
+        0s org tour rename Fans on=round2 => done
+        1s org tour round fifo opens=90s  => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
+        1s org update opens=90s on=round1 => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
+        1s org update opens=90s on=date1  => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
+        2s org close on=round2            => done
+        2s org tour round fifo opens=90s  => refused: opensAt is out of bounds: another round opens at the same time: "Fans", round2
+        3s org tour remove on=round2      => done
+        3s org tour round fifo opens=90s  => created
     "#]]);
 }
 
@@ -88,22 +88,22 @@ fn round_must_open_before_the_last_date() {
 #[test]
 fn round_that_nobody_has_joined_can_be_removed() {
     check(expect![[r#"
-        0s org tour create fifo opens=50s => done
-        0s org tour remove on=round1      => refused: roundId is out of bounds: a tour needs a round, so add another first
-        0s org tour round draw opens=90s  => created
-        0s org tour round fifo opens=99s  => created
-        1s ann join on=round2             => #1 prequeue
-        1s org tour remove on=round2      => refused: the resource is still in use
-        1s org tour remove on=round1      => done
-        1s org tour remove on=round1      => refused: there is no such showtime
-        2s org restart                    => restarted
-        2s org open on=round1             => refused: the queue is closed
-        60s bob join on=round1            => refused: the queue is closed
-        rounds                            => 2* prequeue, 3 scheduled
-        60s org tour remove on=round3     => done
+        0s org tour create fifo opens=50s  => done
+        0s org tour remove on=round1       => refused: roundId is out of bounds: a tour needs a round, so add another first
+        0s org tour round draw opens=90s   => created
+        0s org tour round fifo opens=99s   => created
+        1s ann join on=round2              => #1 prequeue
+        1s org tour remove on=round2       => refused: the resource is still in use
+        1s org tour remove on=round1       => done
+        1s org tour remove on=round1       => refused: there is no such showtime
+        2s org restart                     => restarted
+        2s org open on=round1              => refused: the queue is closed
+        60s bob join on=round1             => refused: the queue is closed
+        rounds                             => 2* prequeue, 3 scheduled
+        60s org tour remove on=round3      => done
         60s org tour round fifo opens=999s => created
-        100s org tick                     => done
-        rounds                            => 2* open, 4 scheduled
+        100s org tick                      => done
+        rounds                             => 2* open, 4 scheduled
     "#]]);
 }
 
