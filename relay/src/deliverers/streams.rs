@@ -2,7 +2,7 @@
 //! behind others that are as urgent.
 
 use crate::flow::Priority;
-use vestibule_engine::{BallotNews, Event, News, RelayJob};
+use vestibule_engine::{Event, News, RelayJob};
 use vestibule_notifications::sinks;
 
 /// A kind of email.
@@ -66,7 +66,6 @@ impl Stream {
                 News::Reminder | News::Message(_) => Self::Bulk,
             },
             Event::WaitlistJoined { .. } | Event::WaitlistLeft { .. } | Event::WaitlistExpired { .. } => Self::Bulk,
-            Event::EntrantsInformed { news: BallotNews::DateCancelled(_), .. } => Self::Announcements,
             Event::BallotEnded { .. } | Event::EntrantsInformed { .. } => Self::Entrants,
             _ => return None,
         })
