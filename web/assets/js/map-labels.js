@@ -7,6 +7,7 @@ import { css } from "./seat-painter.js";
 /** @typedef {import("./venue.js").Section} Section */
 /** @typedef {import("./seat-map.js").SeatMap} SeatMap */
 /** @typedef {import("./tile-layer.js").Box} Box */
+/** @typedef {Box & {angle?: number}} TurnedBox a box that is turned about its centre */
 
 const SECTIONS_FEW = 6; // below this number of sections, a name may be wider than its section
 const SIZE_MIN = 13, SIZE_MAX = 28; // font size in CSS pixels
@@ -29,7 +30,7 @@ export class MapLabels {
     this.controls = []; // the buttons on top of the map
     /** @type {Map<string, number>} */
     this.widths = new Map(); // of texts, at 100 pixels
-    /** @type {(Box & {text: string})[]} */
+    /** @type {(TurnedBox & {text: string})[]} */
     this.written = []; // in the last frame, in CSS pixels
   }
 
@@ -126,11 +127,33 @@ export class MapLabels {
    * @param {import("./seat-painter.js").Colour} [colour]
    */
   place(text, x, y, size, colour) {
-    const half = (this.widthOf(text, size) + EDGE) / 2;
-    const box = { text, left: x - half, right: x + half, top: y - size / 2, bottom: y + size / 2 };
-    if ([...this.controls, ...this.written].some((other) => other.left < box.right && box.left < other.right && other.top < box.bottom && box.top < other.bottom)) return false;
-    this.written.push(box);
-    this.write(text, x, y, size, colour);
+    return this.placeLines([text], x, y, size, 0, colour);
+  }
+
+  /**
+   * Draws all lines of a label, turned about its centre, or none if one would overlap another label. Returns whether it was drawn.
+   * @param {string[]} lines
+   * @param {number} x
+   * @param {number} y
+   * @param {number} size
+   * @param {number} angle in radians
+   * @param {import("./seat-painter.js").Colour} [colour]
+   */
+  placeLines(lines, x, y, size, angle, colour) {
+    const { ctx } = this.map;
+    const boxes = lines.map((text, line) => {
+      const half = (this.widthOf(text, size) + EDGE) / 2;
+      const below = lineOffset(line, lines.length, size, angle);
+      const middle = { x: x - below * Math.sin(angle), y: y + below * Math.cos(angle) };
+      return { text, angle, left: middle.x - half, right: middle.x + half, top: middle.y - size / 2, bottom: middle.y + size / 2 };
+    });
+    if ([...this.controls, ...this.written].some((other) => boxes.some((box) => intersects(box, other)))) return false;
+    this.written.push(...boxes);
+    ctx.save();
+    ctx.translate(x, y);
+    ctx.rotate(angle);
+    lines.forEach((text, line) => this.write(text, 0, lineOffset(line, lines.length, size, angle), size, colour));
+    ctx.restore();
     return true;
   }
 
@@ -158,4 +181,19 @@ export class MapLabels {
     }
     return (width * size) / 100;
   }
+}
+
+/** How far a line is below the centre of its label. @param {number} line @param {number} count @param {number} size @param {number} angle */
+export function lineOffset(line, count, size, angle) {
+  return (line - (count - 1) / 2) * size * (angle ? 1 : 1.1);
+}
+
+/** The separating axis test. @param {TurnedBox} one @param {TurnedBox} other */
+function intersects(one, other) {
+  const dx = (one.left + one.right - other.left - other.right) / 2;
+  const dy = (one.top + one.bottom - other.top - other.bottom) / 2;
+  const reach = (/** @type {TurnedBox} */ { left, right, top, bottom, angle = 0 }, /** @type {number} */ axis) =>
+    ((right - left) * Math.abs(Math.cos(angle - axis)) + (bottom - top) * Math.abs(Math.sin(angle - axis))) / 2;
+  const overlapsOn = (/** @type {number} */ axis) => Math.abs(dx * Math.cos(axis) + dy * Math.sin(axis)) < reach(one, axis) + reach(other, axis);
+  return [one.angle ?? 0, other.angle ?? 0].every((angle) => overlapsOn(angle) && overlapsOn(angle + Math.PI / 2));
 }

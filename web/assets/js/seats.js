@@ -7,6 +7,7 @@ import { all, one } from "./dom.js";
 import { COMPANION, FREE, HELD, RESTRICTED, WHEELCHAIR, fetchVenue } from "./venue.js";
 import { SeatFeed } from "./live.js";
 import { rememberSeats, showLostHold } from "./lost-hold.js";
+import { fitMapHeight } from "./map-height.js";
 import { announce, showError, clearError } from "./notices.js";
 import { leaveHold, loseHold } from "./page.js";
 import { setHoldTimer } from "./timers.js";
@@ -25,6 +26,7 @@ import { counted, list as joined, money, number, seatName, text } from "./texts.
 const mapElement = /** @type {HTMLElement} */ (one(".map"));
 const basketElement = /** @type {HTMLElement} */ (one(".basket"));
 const { showtime = "", venue: venueId = "", limit = "" } = mapElement.dataset;
+fitMapHeight(mapElement, basketElement);
 
 const priceList = new SeatPrices(showtime);
 /** Prices by category. The price list keeps them up to date. */

@@ -1,5 +1,6 @@
 // The first view of a large venue: filled sections with their names and lowest prices, in place of single seats.
 
+import { lineOffset } from "./map-labels.js";
 import { css } from "./seat-painter.js";
 import { FREE } from "./venue.js";
 
@@ -86,18 +87,11 @@ export class SectionOverview {
     for (const { lines, angle } of [...priced.map(upright), ...turned, upright([shape.name]), upright([short])]) {
       const [sin, cos] = [Math.sin(angle), Math.cos(angle)];
       for (const size of FONT_SIZES.filter((size) => size <= Math.max(10, 3 * this.map.seatSize))) {
-        const below = (/** @type {number} */ line) => (line - (lines.length - 1) / 2) * size * (angle ? 1 : 1.1);
         const fits = (/** @type {string} */ text, /** @type {number} */ line) => [-0.53, 0.53].every((side) => rises.every((rise) => {
-          const [along, down] = [side * names.widthOf(text, size), below(line) + rise * size];
+          const [along, down] = [side * names.widthOf(text, size), lineOffset(line, lines.length, size, angle) + rise * size];
           return isInside(x + along * cos - down * sin, y + along * sin + down * cos);
         }));
-        if (!lines.every(fits)) continue;
-        if (!angle) return lines.forEach((text, line) => names.place(text, x, y + below(line), size, ink));
-        ctx.save();
-        ctx.translate(x, y);
-        ctx.rotate(angle);
-        lines.forEach((text, line) => names.write(text, 0, below(line), size, ink));
-        return ctx.restore();
+        if (lines.every(fits) && names.placeLines(lines, x, y, size, angle, ink)) return;
       }
     }
   }

@@ -199,3 +199,14 @@ await test("only a section with several prices says “from”", () => {
   map.resize();
   equal(map.names.written.map(({ text }) => text).filter((text) => text.includes("£")), ["from £10", "£20"]);
 });
+
+await test("a label is drawn whole or not at all, and a turned one keeps clear of others", () => {
+  const map = phoneMap(oneRow(["Hall"], 10));
+  map.resize();
+  const { names } = map;
+  names.clearFrame();
+  const place = (/** @type {number} */ x, /** @type {number} */ y, /** @type {number} */ angle) => names.placeLines(["Upper 214", "£75"], x, y, 10, angle);
+  equal([place(100, 100, Math.PI / 4), place(100, 125, 0)], [true, false]);
+  equal(names.written.length, 2, "the lines of the first label");
+  equal([place(110, 110, Math.PI / 4), place(118, 82, Math.PI / 4)], [false, true], "along its rows, and beside them");
+});
