@@ -213,5 +213,33 @@ fn sign_out_keeps_unsynced_scans_and_clears_the_rest() {
     sign_in(&laptop, &cluster, &[]);
     laptop.wait_for("a[href^='/organiser/showtimes/']");
     laptop.open(&scanner);
-    eventually("the scan is synced", || laptop.text("#counts").filter(|counts| counts == "1 of 2 inside"));
+    eventually("the scan is synced", || {
+        laptop.text("#counts").filter(|counts| counts == "Inside: 1 · Tickets sold: 2")
+    });
+}
+
+#[test]
+fn scanner_explains_more_guests_than_tickets() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    let laptop = driver.window(DESKTOP.0, DESKTOP.1);
+    sign_in(&laptop, &cluster, &[]);
+    laptop.wait_for("a[href^='/organiser/showtimes/']");
+    laptop.open(&format!("{}/door/{showtime}", cluster.urls()[0]));
+    laptop.fill_in("#door-name", "North");
+    laptop.click("#door-form button");
+    let shows = |line: &str| eventually(line, || laptop.text("#counts").filter(|counts| counts == line));
+    let explanation = || laptop.run("return document.querySelector('#counts-over').textContent");
+    shows("Inside: 0 · Tickets sold: 0");
+    assert_eq!(explanation(), "");
+
+    laptop.run(
+        "const send = window.fetch;
+         window.fetch = async (url, options) =>
+             url.endsWith('/arrivals') ? Response.json({inside: 3, sold: 2}) : send(url, options)",
+    );
+    shows("Inside: 3 · Tickets sold: 2");
+    assert_eq!(explanation(), "Some guests’ tickets were cancelled or used twice.");
 }

@@ -79,6 +79,7 @@ function render() {
   const isReady = hasAccess() && door.name !== "";
   write("door-title", isReady ? door.name : text("title"));
   write("counts", door.counts ? text("counts", { inside: number(door.counts.inside), sold: number(door.counts.sold) }) : "");
+  write("counts-over", door.counts && door.counts.inside > door.counts.sold ? text("counts-over") : "");
   write("connection", text(door.state) + (door.pending ? ` · ${text("pending", { count: number(door.pending) })}` : ""));
   write("warning", warning());
   write("stranded-head", text("stranded", { count: number(door.pending) }));
