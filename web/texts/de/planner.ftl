@@ -57,9 +57,14 @@ plan-seats = { $count ->
     [one] { $count } Platz
    *[other] { $count } Plätze
 }
+plan-places = { $count ->
+    [one] { $count } Platz
+   *[other] { $count } Plätze
+}
 plan-part = Bereich
 plan-rows = Reihen
 plan-seats-of = Plätze
+plan-capacity = Plätze
 plan-wheelchairs = { $count ->
     [one] { $count } Rollstuhlplatz
    *[other] { $count } Rollstuhlplätze

@@ -57,9 +57,15 @@ plan-seats = { $count ->
     [one] { $count } seat
    *[other] { $count } seats
 }
+# Seats and standing places together.
+plan-places = { $count ->
+    [one] { $count } place
+   *[other] { $count } places
+}
 plan-part = Section
 plan-rows = Rows
 plan-seats-of = Seats
+plan-capacity = Capacity
 plan-wheelchairs = { $count ->
     [one] { $count } wheelchair space
    *[other] { $count } wheelchair spaces

@@ -228,6 +228,8 @@ async fn planner_publishes_sale_with_generated_venue() {
     // A missing price can be saved, and the review lists it.
     ann.submit(&prices, &[("currency", "EUR"), ("price-0", "")]).await.expect(200, "planner");
     ann.open(&format!("{draft}/review")).await.expect(200, "planner");
+    // The counts include standing places.
+    assert!(ann.page.contains("1,204 places") && !ann.page.contains("1,204 seats"), "{}", ann.page.html);
     assert!(ann.page.contains("One thing is missing") && !ann.page.contains("/publish"));
     ann.open(&prices).await;
     ann.submit(&prices, &[("currency", "EUR"), ("price-0", "72.50")]).await.expect(200, "planner");
@@ -412,7 +414,7 @@ async fn prices_default_to_venue_currency() {
     let id = draft(&world, &token, json!({"draft": true, "venueId": ids[0]})).await;
     let mut ann = signed_in(&world, ORGANISATION).await;
     let page = ann.open(&format!("/organiser/drafts/{id}/house")).await.expect(200, "planner");
-    assert!(page.html.matches(", added ").count() == 2 && page.contains("15 seats"), "{}", page.html);
+    assert!(page.html.matches(", added ").count() == 2 && page.contains("15 places"), "{}", page.html);
     let prices = format!("/organiser/drafts/{id}/prices");
     let page = ann.open(&prices).await.expect(200, "planner");
     assert!(page.contains("data-currency=\"GBP\" data-unit=\"100\" selected"), "{}", page.html);
