@@ -159,6 +159,56 @@ fn enter_chooses_a_seat_and_a_small_phone_shows_the_whole_basket_bar() {
 }
 
 #[test]
+fn basket_bar_leaves_the_legend_visible_on_a_phone() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    let is_clear = "scrollTo(0, 0); const box = (it) => document.querySelector(it).getBoundingClientRect();
+        return box('.legend').bottom <= box('.basket').top + 1";
+    for (width, height) in [(390, 740), (360, 640)] {
+        let window = driver.window(width, height);
+        let wait_until_clear = || eventually("the legend is visible", || (window.run(is_clear) == true).then_some(()));
+        window.open(&sale_url(&cluster, &showtime));
+        window.wait_for(".map canvas[width]");
+        wait_until_clear();
+        window.click("[data-find]");
+        window.wait_for(HOLD_TIMER);
+        wait_until_clear();
+        window.run("document.querySelector('h1').style.paddingBlock = '1rem'");
+        wait_until_clear();
+    }
+}
+
+#[test]
+fn home_and_event_pages_show_new_prices_when_the_visitor_returns() {
+    let _turn = run_serially();
+    let Some(driver) = Driver::start() else { return };
+    let cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let showtime = cluster.sell(&token, &["--method", "passthrough"]);
+    let windows = [(); 2].map(|()| driver.window(LAPTOP.0, LAPTOP.1));
+    for window in &windows {
+        eventually("the event is listed", || {
+            window.open(&format!("http://{}/", cluster.http_address()));
+            window.text(".posters .price")
+        });
+    }
+    windows[1].click(".posters h2 a");
+    windows[1].wait_for(".dates .price");
+
+    let early = json!({"name": "Early bird", "prices": {"Premium": {"amount": 1_100, "currency": "EUR"}}, "quota": 1});
+    let types = json!({"version": 0, "items": [early]});
+    cluster.call(&token, "POST", &format!("/showtimes/{showtime}/ticket-types"), &types);
+    let return_later = "const before = Date.now; Date.now = () => before() + 60_000;
+        document.dispatchEvent(new Event('visibilitychange'));
+        return document.querySelector('main .price').textContent.includes('€11')";
+    for window in &windows {
+        eventually("the page shows the new price", || (window.run(return_later) == true).then_some(()));
+    }
+}
+
+#[test]
 fn best_seats_keep_to_the_chosen_price() {
     let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };

@@ -7,7 +7,7 @@ use crate::{
     Frame, Language, render_page,
     samples::{self, Sample},
     texts::{Texts, used},
-    views::{QueuePage, QueueViewState, Seats},
+    views::{EventPage, QueuePage, QueueViewState, Seats, ShowtimeState},
 };
 use std::{io::Write, time::Instant};
 
@@ -137,6 +137,31 @@ fn price_chips_name_their_bands_where_prices_or_colours_could_be_confused() {
         assert!(twelve.contains(&format!("<bdi>Band {number}</bdi>")));
         assert!(twelve.contains(&format!(r#""swatch c{}""#, number + 1)));
     }
+}
+
+fn sample_named(name: &str) -> Sample {
+    samples::all(Language::English).into_iter().find(|sample| sample.name == name).expect("a sample")
+}
+
+#[test]
+fn dates_with_only_their_state_in_common_each_show_it() {
+    let mut sample = sample_named("event");
+    let dates = &mut sample.view::<EventPage>().showtimes;
+    dates.retain(|date| matches!(date.state, ShowtimeState::Open));
+    assert!(dates.len() == 2 && dates[0].prices != dates[1].prices);
+    for date in dates {
+        date.left = None;
+        date.schedule = None;
+        date.has_reduced_prices = false;
+    }
+    let page = page(&sample);
+    assert!(!between(&page, r#"data-live="dates""#, r#"<ul class="dates">"#).contains("On sale"), "{page}");
+    assert_eq!(between(&page, r#"<ul class="dates">"#, "</ul>").matches(">On sale<").count(), 2, "{page}");
+}
+
+#[test]
+fn seat_list_marks_a_restricted_view_with_an_asterisk() {
+    assert!(samples::all(Language::English).iter().any(|sample| page(sample).contains(">* restricted view<")));
 }
 
 #[test]

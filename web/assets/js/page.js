@@ -159,6 +159,8 @@ addEventListener("storage", ({ key }) => {
 // Scripts that few pages need are loaded only there.
 if (document.cookie.includes("signed-out=1")) import("./sign-out.js").then(({ finishSignOut }) => finishSignOut());
 if (one("form[data-paying]")) import("./pay.js");
+const catalogue = one("[data-price-interval]");
+if (catalogue) import("./catalogue-prices.js").then(({ followPrices }) => followPrices(Number(catalogue.dataset.priceInterval)));
 if (one("[data-turn]")) import("./queue-banner.js");
 // A queue may be joined or left in another tab.
 if (one("[data-turns]")) {
