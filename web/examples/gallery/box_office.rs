@@ -49,6 +49,10 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     add("office-refund-nothing", Box::new(refund_confirmation(&[None], false)), &of_organisation);
 
     add("office-order", Box::new(order()), &of_organisation);
+    for (name, codes_at) in [("office-order-withheld", Some(moment(OPENING))), ("office-order-withheld-undated", None)]
+    {
+        add(name, Box::new(OrganiserOrder { withholds_codes: true, codes_at, ..order() }), &of_organisation);
+    }
     let reissued = OrganiserOrder { done: Some(OrderDone::Reissue), ..order() };
     add("office-order-reissued", Box::new(reissued), &of_organisation);
     let done = Some(OrderDone::Refund);
@@ -143,6 +147,8 @@ fn order() -> OrganiserOrder {
     });
     OrganiserOrder {
         order: "order_8F3K22".to_owned(),
+        withholds_codes: false,
+        codes_at: None,
         show: show(),
         address: "ann.byrne@example.org".to_owned(),
         name: Some("Ann Byrne".to_owned()),

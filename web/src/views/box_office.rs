@@ -104,6 +104,10 @@ pub struct OrganiserOrder {
     pub can_void: bool,
     /// Whether the cluster is still too old to replace the tickets when the address changes.
     pub keeps_readdressed_tickets: bool,
+    /// Whether the tickets have no entry codes yet, so that they cannot be printed.
+    pub withholds_codes: bool,
+    /// When withheld codes appear.
+    pub codes_at: Option<Moment>,
     /// Whether the tickets were just sent again.
     pub is_resent: bool,
     /// Whether a new email address was refused because it has too many tickets.

@@ -144,5 +144,7 @@ return-until-waitlist = Sie können Tickets bis { $when } zurückgeben, wenn jem
 returns-never = Tickets werden nur erstattet, wenn die Veranstaltung ausfällt.
 email-tickets-void = Nicht mehr gültig: { $seats }. Die folgenden Tickets bleiben gültig.
 office-print-tickets = Tickets drucken
+office-codes-withheld = Die Einlasscodes werden bis kurz vor der Veranstaltung zurückgehalten. Danach können Sie die Tickets drucken.
+office-codes-withheld-until = Die Einlasscodes werden bis { $when } zurückgehalten. Danach können Sie die Tickets drucken.
 office-erased = Personendaten gelöscht
 pass-refusal-wheelchair_space_required = Bitte geben Sie das Begleitticket zusammen mit dem Rollstuhlplatz zurück. Hat Ihre Begleitung es schon angenommen, wenden Sie sich an den Veranstalter.

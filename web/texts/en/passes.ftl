@@ -144,5 +144,7 @@ return-until-waitlist = You can return tickets until { $when }, if someone on th
 returns-never = Tickets are non-refundable unless the event is cancelled.
 email-tickets-void = No longer valid: { $seats }. The tickets below remain valid.
 office-print-tickets = Print tickets
+office-codes-withheld = Entry codes are withheld until shortly before the event. You can print the tickets then.
+office-codes-withheld-until = Entry codes are withheld until { $when }. You can print the tickets then.
 office-erased = Personal data erased
 pass-refusal-wheelchair_space_required = Please return the companion’s ticket together with the wheelchair space. If your companion has accepted theirs, contact the organiser.

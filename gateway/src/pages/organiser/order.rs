@@ -458,6 +458,8 @@ pub(super) fn render_order(
             passes: staff_rows(&lines, &showtime.layout, zone.as_deref()),
             priced: extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines)),
             keeps_readdressed_tickets,
+            withholds_codes: lines.rules.withholds_codes,
+            codes_at: lines.rules.codes_at().map(|at| moment(at, zone.as_deref())),
         };
         let status = match &extras.refused {
             Some(problem) => problem.status(),

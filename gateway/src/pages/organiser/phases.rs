@@ -3,7 +3,6 @@
 use super::change::is_large_change;
 use super::form_state::RejectedForm;
 use super::planner::prices::{format_amount, parse_amount};
-use super::pricing_forms::{positive, text_of};
 use super::row_list::{Row, RowList, parse_time};
 use super::settings_page::{price_bands, render_settings_page};
 use super::timetable::{Question, ask_before_saving};
@@ -14,7 +13,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::entry_requirements::{describe_admits, format_admits, parse_admits};
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::form_reader::{FieldErrors, FormReader, positive, text_of};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::next_path::next_path;
 use crate::pages::shared::retry::with_retry;

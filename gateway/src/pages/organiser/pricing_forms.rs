@@ -5,7 +5,7 @@ use super::row_list::parse_time;
 use crate::cache::Showtime;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::form_reader::{FieldErrors, FormReader, positive, text_of};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::services::TicketTypeSpec;
 use std::collections::BTreeMap;
@@ -27,14 +27,6 @@ pub(super) const fn audience_name(audience: TicketAudience) -> &'static str {
         TicketAudience::Counter => "counter",
         TicketAudience::Companion => "companion",
     }
-}
-
-pub(super) fn text_of(value: Option<impl ToString>) -> String {
-    value.map(|value| value.to_string()).unwrap_or_default()
-}
-
-pub(super) fn positive(text: &str) -> Option<u32> {
-    whole_number(text).filter(|&number| number > 0)
 }
 
 pub(super) fn type_fields(settings: &TypeSettings, showtime: &Showtime, clock: &VenueTimeZone) -> Vec<Field> {

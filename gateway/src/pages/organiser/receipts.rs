@@ -12,6 +12,7 @@ use crate::pages::shared::visit::Visit;
 use crate::services::OrderDocumentKind;
 use crate::tokens::Caller;
 use axum::response::Response;
+use vestibule_api::Code;
 use vestibule_engine::OrderId;
 
 /// `GET /organiser/orders/{order}/receipts`
@@ -23,7 +24,13 @@ pub(crate) async fn download(Id(id): Id<OrderId>, caller: Caller, visit: Visit) 
 /// `GET /organiser/orders/{order}/passes.pdf`. The API's route for it does not read the staff's cookie.
 pub(crate) async fn download_tickets(Id(id): Id<OrderId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let read = || visit.app.checkout.get_order_document(caller, id, OrderDocumentKind::Tickets, visit.language);
-    responses::download(with_retry(read).await?)
+    match with_retry(read).await {
+        // The order's page says when the codes appear.
+        Err(problem) if problem.code() == Code::CodesWithheld => {
+            visit.redirect(&format!("/organiser/orders/{id}"), None, None)
+        }
+        file => responses::download(file?),
+    }
 }
 
 /// `POST /organiser/orders/{order}/invoice`

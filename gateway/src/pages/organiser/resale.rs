@@ -1,14 +1,13 @@
 //! The page of a date's pass terms: transfers, withheld codes and the name check.
 
 use super::form_state::{RejectedForm, form_state};
-use super::pricing_forms::{positive, text_of};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::event_facts;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::RefusedField;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::form_reader::{RefusedField, positive, text_of};
 use crate::pages::shared::next_path::next_path;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::show;

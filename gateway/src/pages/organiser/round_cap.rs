@@ -1,8 +1,7 @@
 //! A round's cap on the pages: a number, and a unit that says whether it counts tickets or per cent.
 
-use super::pricing_forms::{positive, text_of};
 use crate::pages::shared::edits::Field;
-use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::form_reader::{FormReader, positive, text_of};
 use vestibule_engine::RoundCap;
 use vestibule_web::views::CapView;
 

@@ -2,7 +2,6 @@
 //! for a ballot, with `ballot`.
 
 use super::form_state::{RejectedForm, form_state};
-use super::pricing_forms::{positive, text_of};
 use super::round_cap::{cap_fields, read_cap};
 use crate::cache::Status;
 use crate::common::error::no_such_showtime;
@@ -13,7 +12,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::entry_requirements::{parse_admits, requirements_view};
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::{FieldErrors, FormReader};
+use crate::pages::shared::form_reader::{FieldErrors, FormReader, positive, text_of};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::tour::{is_ahead, tour_zone};

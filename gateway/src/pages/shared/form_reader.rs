@@ -5,12 +5,22 @@
 use super::form::Form;
 use crate::http::problem::Problem;
 use std::collections::BTreeMap;
+use vestibule_seatlist::whole_number;
 
 /// Errors by field name. Each names a message by its suffix after `form-error-`.
 pub(crate) type FieldErrors = BTreeMap<String, &'static str>;
 
 /// An input of a service as the API names it, the form field that shows its refusal, and the error.
 pub(crate) type RefusedField<'a> = (&'a str, &'a str, &'static str);
+
+/// The text of an optional field.
+pub(crate) fn text_of(value: Option<impl ToString>) -> String {
+    value.map(|value| value.to_string()).unwrap_or_default()
+}
+
+pub(crate) fn positive(text: &str) -> Option<u32> {
+    whole_number(text).filter(|&number| number > 0)
+}
 
 pub(crate) struct FormReader<'a> {
     form: &'a Form,

@@ -147,3 +147,16 @@ async fn relay_publishes_the_limit_of_its_mail_server() {
         .until("the limit is stored", async || site_settings::read(&cluster, MAIL_PER_MINUTE).await == Ok(Some(840)))
         .await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn staff_are_told_when_withheld_tickets_can_be_printed() {
+    let fixture = shop_with(json!({"codeHours": 48})).await;
+    let order = fixture.order_of(json!({"seats": ["Stalls-A-1"]})).await;
+    fixture.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+    let mut staff = signed_in(&fixture.world, ORGANISATION).await;
+    for path in ["", "/passes.pdf"] {
+        let page = staff.open(&format!("/organiser/orders/{}{path}", order.id)).await;
+        assert!(page.contains("Entry codes are withheld until Tue 22 December"), "{path}");
+        assert!(!page.contains("Print tickets"));
+    }
+}

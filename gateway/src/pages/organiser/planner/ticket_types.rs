@@ -6,6 +6,7 @@ use crate::http::problem::Problem;
 use crate::pages::organiser::fields::{PlannerErrors, parse_number_field};
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::text_of;
 use crate::pages::shared::view_models::{moment, money};
 use crate::services::TicketTypeSpec;
 use vestibule_api::bodies::pricing::{TaxPercent, TicketAudienceName};
@@ -29,10 +30,6 @@ const AUDIENCES: [(&str, TicketAudienceName); 4] = [
 
 fn bands(context: &PlannerContext) -> &[Category] {
     context.layout.as_ref().map_or(&[], |layout| layout.corrected_map.categories.as_slice())
-}
-
-fn text_of(value: Option<impl ToString>) -> String {
-    value.map(|value| value.to_string()).unwrap_or_default()
 }
 
 fn saved_row(context: &PlannerContext, spec: &TicketTypeSpec) -> PlannedTypeRow {
