@@ -50,7 +50,7 @@ impl Texts {
                 fluent_syntax::ast::Entry::Message(message) => Some(message.id.name.to_owned()),
                 _ => None,
             }));
-            bundle.add_resource_overriding(resource);
+            bundle.add_resource(resource).map_err(|errors| TextError::new(&path, &format!("{errors:?}")))?;
         }
         let room_variants =
             ids.iter().filter_map(|id| Some((id.strip_prefix("in-room-")?.to_owned(), id.clone()))).collect();

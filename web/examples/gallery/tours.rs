@@ -184,10 +184,10 @@ fn add_rounds(samples: &mut Vec<Sample>) {
         ("tour-rounds-too-late", "round-too-late"),
         ("tour-rounds-joined", "round-joined"),
         ("tour-rounds-only", "round-only"),
-        ("tour-rounds-gone", "round-gone"),
+        ("tour-rounds-gone", "round-already-removed"),
     ];
     for (name, text) in refusals {
-        let done = if text == "round-gone" { "round-removed" } else { "rounds" };
+        let done = if text == "round-already-removed" { "round-removed" } else { "rounds" };
         let sample = copy_sample(samples, "tour-dashboard", name);
         sample.page = Box::new(RoundsPage {
             show: show(),

@@ -328,7 +328,7 @@ fn explain_refusal(problem: &Problem, tour: &TourStatus) -> Option<RoundRefusal>
 fn refusal_text(problem: &Problem) -> Option<&'static str> {
     match problem.code() {
         Code::InUse => return Some("round-joined"),
-        Code::NoSuchShowtime => return Some("round-gone"),
+        Code::NoSuchShowtime => return Some("round-already-removed"),
         _ => {}
     }
     match problem.field()? {

@@ -38,7 +38,7 @@ async fn seat_list_and_offer_name_a_restricted_view() {
     assert!(text_of(page, "data-row=\"B\"", "</summary>").ends_with("together restricted view"));
     assert!(text_of(page, "value=\"Stalls-A-1\"", "</label>").ends_with("restricted view"));
     assert!(!text_of(page, "value=\"Stalls-A-2\"", "</label>").contains("restricted"));
-    assert_eq!(text_of(page, "muted marks", "</p>"), "½ restricted view");
+    assert_eq!(text_of(page, "muted marks", "</p>"), "* restricted view");
 
     let page = ann.open(&format!("{path}?offer=wishes&quantity=3&in=Stalls&category=Stalls")).await;
     assert!(text_of(page, "id=\"offer\"", "</section>").contains("1 (restricted view)"), "{}", page.html);

@@ -115,7 +115,7 @@ async fn very_unlikely_replaces_the_waiting_time_with_the_offer_of_an_email() {
     let mut cem = joined(&fixture.world, &sale.path).await;
     sale.status().await;
     assert!(visible(&mut ann, &sale.path).await.contains(r#"data-chance="likely">"#), "{}", ann.page.html);
-    let early = [r#"data-chance="tooEarly">"#, "50 tickets are available at the moment", "Estimated wait"];
+    let early = [r#"data-chance="tooEarly">"#, "50 tickets are available at the moment", "Your wait could be"];
     assert_contains_all(&visible(&mut cem, &sale.path).await, &early);
 
     sale.serve(&buyers[..20]).await;
@@ -123,7 +123,7 @@ async fn very_unlikely_replaces_the_waiting_time_with_the_offer_of_an_email() {
     assert_contains_all(&visible(&mut ann, &sale.path).await, &[r#"data-chance="likely">"#, "Estimated wait"]);
     assert_contains_all(&visible(&mut bob, &sale.path).await, &[r#"data-chance="uncertain">"#, "Estimated wait"]);
     let page = visible(&mut cem, &sale.path).await;
-    assert!(!page.contains("Estimated wait"), "{page}");
+    assert!(!page.contains("Estimated wait") && !page.contains("Your wait could be"), "{page}");
     let (_, notice) = page.split_once(r#"data-chance="veryUnlikely">"#).expect(&page);
     assert_contains_all(notice.split("</div>").next().unwrap(), &["You keep your place", "Notify me by email"]);
 }

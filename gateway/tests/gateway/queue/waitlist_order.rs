@@ -65,14 +65,15 @@ async fn band_whose_day_is_over_is_neither_listed_nor_accepted() {
     let fixture = RelayFixture::without_relay().await;
     let world = &fixture.world;
     let showtime = format!("/showtimes/{}", fixture.showtime);
-    let day = json!({"from": OPEN_NOW, "until": IN_AN_HOUR, "categories": ["Stalls"]});
-    fixture.staff("PATCH", &format!("{showtime}/sale"), json!({"waitlist": true})).await.expect(StatusCode::OK);
+    let day = json!({"from": "2026-12-24T19:00:00Z", "until": "2026-12-24T20:00:00Z", "categories": ["Stalls"]});
+    let sale = json!({"waitlist": true, "closesAt": "2026-12-25T00:00:00Z"});
+    fixture.staff("PATCH", &format!("{showtime}/sale"), sale).await.expect(StatusCode::OK);
     fixture.staff("POST", &format!("{showtime}/entry-windows"), json!({"items": [day]})).await.expect(StatusCode::OK);
     let path = format!("{showtime}/waitlist");
     let mut browser = Browser::new(world);
     assert!(browser.open(&path).await.contains(r#"value="Stalls""#), "{}", browser.page.html);
 
-    world.advance(2 * HOUR).await;
+    world.advance((34 * 24 + 12) * HOUR).await;
     let page = browser.open(&path).await;
     assert!(page.contains("Join the waiting list") && !page.contains(r#"value="Stalls""#), "{}", page.html);
     let request = json!({"quantity": 1, "category": "Stalls"});

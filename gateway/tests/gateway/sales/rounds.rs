@@ -172,7 +172,8 @@ async fn promo_code_is_used_up_for_the_whole_tour() {
     let ann = tour.admit().await;
     let order = async |date| {
         let hold = tour.hold(&ann, date, 1).await.expect(StatusCode::CREATED);
-        let body = json!({"holdId": hold["holdId"], "email": ANN, "promoCode": "RADIO"});
+        let total = json!({"amount": hold["total"]["amount"].as_u64().unwrap() * 9 / 10, "currency": "EUR"});
+        let body = json!({"holdId": hold["holdId"], "email": ANN, "promoCode": "RADIO", "expectedTotal": total});
         world.api(&ann.access, "POST /orders", body).await
     };
     order(0).await.expect(StatusCode::CREATED);

@@ -282,7 +282,12 @@ async fn organisations_are_isolated() {
     let mut seen = BTreeSet::new();
     // Only an API key can vouch for buyers: see `entry`.
     for right in rights().into_iter().filter(|right| right.who == Who::Organisation && right.path != "/api/v1/buyers") {
-        let path = right.path.replace("rounds/{showtime}", &format!("rounds/{}", text(&tour["currentRoundId"])));
+        let mut round = text(&tour["currentRoundId"]);
+        if right.path.contains("rounds/{showtime}") && (right.method == "DELETE" || right.path.ends_with("/remove")) {
+            let add = format!("POST /tours/{}/rounds", text(&tour["tourId"]));
+            round = text(&world.ok(&own, &add, json!({})).await["roundId"]);
+        }
+        let path = right.path.replace("rounds/{showtime}", &format!("rounds/{round}"));
         let path = path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
         let path = path
             .replace("{order}", order["orderId"].as_str().unwrap())
