@@ -73,6 +73,8 @@ impl Showtime {
         self.updated_at <= before
             && !matches!(self.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
             && self.live_holds == 0
+            // A round's holds and orders belong to its dates, so decompression cannot recount them.
+            && !self.queue.has_holders()
             && self.queue.winner_places.is_empty()
             && self.waitlist.len() == 0
             && self.lottery_due.is_none()

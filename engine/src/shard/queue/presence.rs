@@ -157,6 +157,11 @@ impl Queue {
         }
     }
 
+    /// Whether a buyer who is choosing seats has a hold.
+    pub(crate) fn has_holders(&self) -> bool {
+        !self.presence.holders.is_empty()
+    }
+
     /// Records that a ticket's last hold has ended.
     pub(crate) fn record_last_hold_ended(&mut self, number: TicketNumber) {
         self.presence.holders.remove(&number.0);

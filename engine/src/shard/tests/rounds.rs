@@ -178,3 +178,16 @@ fn tour_from_before_the_upgrade_keeps_its_limits_counts_and_ended_rounds() {
         4s org open on=round1                                    => refused: the queue is closed
     "#]]);
 }
+
+#[test]
+fn superseded_round_is_not_compressed_while_its_buyer_has_a_basket() {
+    let mut world = World::new();
+    commands::script(
+        &mut world,
+        "0s org tour create fifo; 0s org sale fifo on=date1; 0s org tour join on=date1; 0s org tour round fifo opens=9s; \
+         1s ann join on=round1; 1s ann claim on=round1; 1s ann hold A1 on=date1; 10s org close on=date1",
+    );
+    world.shard.drain_dirty();
+    compression::compress_all(&mut world.shard);
+    world.shard.audit().unwrap();
+}
