@@ -248,7 +248,8 @@ pub enum ShardCommand {
     /// Like [`EnterWaitlist`], but for one wheelchair space with adjacent seats for companions. The quantity counts both.
     ///
     /// The buyer needs a place in the queue, or in a tour's last round, and is otherwise refused with
-    /// [`NotAdmitted`](crate::Refusal::NotAdmitted). Spaces are offered whenever that queue has nothing open.
+    /// [`NotAdmitted`](crate::Refusal::NotAdmitted). Spaces are offered whenever that queue has nothing open, even if the
+    /// sale's waitlist is off.
     RequestWheelchairSpace(Box<EnterWaitlist>),
 }
 

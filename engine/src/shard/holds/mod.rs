@@ -15,6 +15,8 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
+pub(crate) use super::showtime::count;
+
 /// A live hold.
 ///
 /// ```text
@@ -51,11 +53,6 @@ impl Hold {
             order: self.order,
         }
     }
-}
-
-/// The total number of seats and standing places.
-pub(crate) fn count(places: &Places) -> u32 {
-    places.areas.iter().fold(places.seats.len() as u32, |sum, &(_, count)| sum.saturating_add(count))
 }
 
 /// The sorted union of two seat lists.
@@ -181,7 +178,7 @@ impl Shard {
     /// Removes a hold and frees its places.
     pub(super) fn free_hold(&mut self, id: HoldId) -> Hold {
         let hold = self.close_hold(id);
-        self.count_freed_places(id, &hold);
+        self.count_freed_places(id, hold.showtime, hold.ticket, count(&hold.places));
         let showtime = self.showtime_mut(hold.showtime);
         showtime.release(&hold.places);
         showtime.change_taken(hold.user, |taken| taken - count(&hold.places));

@@ -68,7 +68,8 @@ impl Model {
         let wanted = self.now + show.sale.admission.session_ttl;
         self.extend_session_to(args.showtime, args.ticket.0, wanted);
         let ticket = Box::new(self.ticket_view(args.showtime, args.ticket.0));
-        Ok(Outcome::Claimed { expires_at: ticket.session_expires_at.unwrap(), ticket })
+        let ModelTicketState::Shopping(expires_at) = self.shows[&args.showtime].tickets[index].at else { panic!() };
+        Ok(Outcome::Claimed { ticket, expires_at })
     }
 
     /// Whether a session continues past its deadline because it has a hold.

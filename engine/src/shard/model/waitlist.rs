@@ -113,11 +113,11 @@ impl Model {
         self.waitlists.ended.get(&id).map(|it| it.view.clone())
     }
 
-    /// Whether freed seats go to the waitlist now.
-    pub(super) fn is_offering(&self, id: ShowtimeId) -> bool {
+    /// Whether freed seats go to entries of this kind now.
+    pub(super) fn is_offering(&self, id: ShowtimeId, is_wheelchair: bool) -> bool {
         let show = &self.shows[&id];
         let is_on = matches!(show.state, QueueState::Open | QueueState::Paused);
-        show.sale.waitlist && show.sale.method != Method::Reject && is_on
+        (show.sale.waitlist || is_wheelchair) && show.sale.method != Method::Reject && is_on
     }
 
     /// Finds free seats for a request, or else standing places in the first area that has enough.
@@ -144,7 +144,7 @@ impl Model {
     /// Categories reserved for the waitlist because some free seats are still to be offered. `None` means all
     /// categories.
     pub(super) fn waitlist_categories(&self, id: ShowtimeId) -> Vec<Option<u16>> {
-        let is_due = self.shows[&id].offers_due.is_some() && self.is_offering(id);
+        let is_due = self.shows[&id].offers_due.is_some() && self.is_offering(id, false);
         let waits = |entry: &&ModelEntry| is_due && entry.showtime == id && entry.hold.is_none();
         let could_have = |entry: &&ModelEntry| {
             !entry.wish.is_wheelchair
@@ -261,10 +261,10 @@ impl Model {
         if show.sale.method == Method::Reject {
             return Err(Refusal::SaleRejects);
         }
-        if !show.sale.waitlist {
+        if !show.sale.waitlist && !is_wheelchair {
             return Err(Refusal::NoWaitlist);
         }
-        if !self.is_offering(id) {
+        if !self.is_offering(id, is_wheelchair) {
             return Err(show.wrong_state());
         }
         let mut queue = self.queue_of(id);
@@ -338,7 +338,7 @@ impl Model {
     /// Whether a waiting entry would take a place of this category.
     pub(super) fn is_wanted(&self, id: ShowtimeId, category: CategoryId) -> bool {
         let mut waiting = self.entries.iter().filter(|entry| entry.showtime == id && entry.hold.is_none());
-        self.is_offering(id)
+        self.is_offering(id, false)
             && waiting.any(|entry| !entry.wish.is_wheelchair && entry.wish.category.is_none_or(|it| it == category.0))
     }
 

@@ -185,14 +185,17 @@ impl Model {
 
     /// Returns whether anything was offered or ended.
     fn serve_waitlist(&mut self, id: ShowtimeId) -> bool {
-        if !self.has_waiting_entries(id) || !self.is_offering(id) || self.shows[&id].offers_due.is_some() {
+        let is_served = |model: &Self, it: &ModelEntry| {
+            it.showtime == id && it.hold.is_none() && model.is_offering(id, it.wish.is_wheelchair)
+        };
+        if !self.entries.iter().any(|it| is_served(self, it)) || self.shows[&id].offers_due.is_some() {
             return false;
         }
         let events_before = self.records.len();
         let mut is_finished = self.rank_entries(id);
         while is_finished {
             let mut waiting = self.entries.clone();
-            waiting.retain(|it| it.showtime == id && it.hold.is_none() && it.skipped_for.is_none());
+            waiting.retain(|it| is_served(self, it) && it.skipped_for.is_none());
             waiting.retain(|it| self.may_take(id, it.user, it.wish.quantity));
             waiting.sort_by_key(ModelEntry::rank);
             let Some((entry, places)) = waiting.iter().find_map(|it| Some((it, self.places_on_offer(id, it.wish)?)))

@@ -15,6 +15,7 @@ mod stock;
 
 pub(super) use buyer::Buyer;
 pub(super) use stock::Stock;
+pub(crate) use stock::count;
 
 use super::layouts::{MapDigest, SharedLayout};
 use super::queue::Queue;
@@ -34,6 +35,13 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+
+/// Why a round has closed for good.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum RoundEnd {
+    Superseded,
+    Removed,
+}
 
 /// One showtime on sale.
 #[derive(Debug)]
@@ -75,7 +83,7 @@ pub(crate) struct Showtime {
     /// The state recorded when the queue was closed, while it stays closed.
     pub(super) closing: OptionalField<Closing>,
     /// Why a round has closed for good. It is recorded from level 7.
-    pub(super) round_end: OptionalField<super::tours::RoundEnd>,
+    pub(super) round_end: OptionalField<RoundEnd>,
     /// Set if the showtime is a room's run or a rehearsal.
     pub(super) temporary: OptionalField<Temporary>,
     /// The number of ordered places per email address. Derived.

@@ -1,9 +1,13 @@
 //! A showtime's places, counted as [supply](crate::shard::supply) needs them.
 
 use super::Showtime;
-use crate::shard::holds::count;
 use crate::shard::seat_state::layout::RESERVED;
 use crate::{Places, SeatId, SeatState, Shortage, Supply};
+
+/// The total number of seats and standing places.
+pub(crate) fn count(places: &Places) -> u32 {
+    places.areas.iter().fold(places.seats.len() as u32, |sum, &(_, count)| sum.saturating_add(count))
+}
 
 /// A showtime's unblocked places. Ordinary places are all but the reserved wheelchair spaces and companion seats.
 #[derive(Debug, Clone, Copy, Default)]

@@ -77,7 +77,7 @@ impl Shard {
         removed: &Places,
     ) -> Result<(), Refusal> {
         let Some(allowance) = self.allowance(date, claimant) else { return Ok(()) };
-        let count = |places| u64::from(super::holds::count(places));
+        let count = |places| u64::from(super::showtime::count(places));
         let more = count(added).saturating_sub(count(removed));
         let more_callable = u64::from(date.callable_among(added).saturating_sub(date.callable_among(removed)));
         let available = |count| u32::try_from(count).unwrap_or(u32::MAX);

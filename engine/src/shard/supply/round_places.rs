@@ -1,8 +1,8 @@
 //! The places that each round's buyers hold and have bought. The counters are derived from the holds and orders.
 
 use crate::shard::Shard;
-use crate::shard::holds::{Hold, count};
 use crate::shard::queue::WinnerPlaces;
+use crate::shard::showtime::count;
 use crate::{HoldId, OrderId, OrderState, QueueId, SeatState, ShowtimeId, TicketNumber};
 use std::collections::BTreeMap;
 
@@ -74,9 +74,14 @@ impl Shard {
     }
 
     /// Counts the places of a hold that has just ended without a purchase.
-    pub(in crate::shard) fn count_freed_places(&mut self, id: HoldId, hold: &Hold) {
-        let origin = Origin { hold: id, date: hold.showtime, ticket: hold.ticket };
-        self.count_places(origin, SeatState::Held, SeatState::Available, count(&hold.places));
+    pub(in crate::shard) fn count_freed_places(
+        &mut self,
+        hold: HoldId,
+        date: ShowtimeId,
+        ticket: Option<TicketNumber>,
+        places: u32,
+    ) {
+        self.count_places(Origin { hold, date, ticket }, SeatState::Held, SeatState::Available, places);
     }
 
     /// Counts places of an order that change their state without a live hold.

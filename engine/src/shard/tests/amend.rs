@@ -50,7 +50,7 @@ fn cancellation_refunds_all_orders_across_restarts() {
         2s org show repayment            => 2 wait, 1 under way, [] failed, 0 refunded, 0 back, 20000 to go
         2s org restart                   => restarted
         2s org calloff Another reason    => done
-        2s eve order h5                  => refused: the show is cancelled
+        2s eve order h5                  => refused: the hold is no longer active
         2s org open                      => refused: the show is cancelled
         2s org prices 1 - -              => refused: the show is cancelled
         2s dan pay o4 p4 ok 3000         => o4 refundDue: B1, 3000, captured 3000, due 3000
@@ -58,7 +58,7 @@ fn cancellation_refunds_all_orders_across_restarts() {
         3s org repay o1 r11 ok 10000     => o1 refunded: , 10000, captured 10000, refunded 10000
         3s org repay o2 r12 no 5000      => o2 refundDue: , 5000, captured 5000, due 5000
         3s org show repayment            => 0 wait, 2 under way, [2] failed, 1 refunded, 10000 back, 13000 to go
-        3s org show seats                => A ........ B .h...... floor 0 held 0 sold of 10
+        3s org show seats                => A ........ B ........ floor 0 held 0 sold of 10
     "#]]);
 }
 

@@ -30,12 +30,12 @@ fn check(expect: Expect) {
 #[test]
 fn ballot_ends_when_its_last_date_starts() {
     check(expect![[r#"
-        tour                                                  => created
-        1s ann people qualify mail=ann@example.org on=round1  => #1 prequeue
-        end                                                   => 600s
-        599s org show news                                    => Entered for #1 to #1
-        600s org tick                                         => done
-        600s org show news                                    => ballot over for #1 to #1
+        tour                                                 => created
+        1s ann people qualify mail=ann@example.org on=round1 => #1 prequeue
+        end                                                  => 600s
+        599s org show news                                   => Entered for #1 to #1
+        600s org tick                                        => done
+        600s org show news                                   => ballot over for #1 to #1
     "#]]);
 }
 
@@ -55,12 +55,12 @@ fn end_follows_a_postponement_and_a_cancellation() {
 #[test]
 fn chosen_end_stays_until_it_is_removed() {
     check(expect![[r#"
-        tour                                => created
-        1s org update closes=300s on=round1 => updated
-        2s org start 900s v2 on=date2       => done
-        end                                 => 300s
+        tour                                 => created
+        1s org update closes=300s on=round1  => updated
+        2s org start 900s v2 on=date2        => done
+        end                                  => 300s
         3s org update closes=never on=round1 => updated
-        end                                 => 900s
+        end                                  => 900s
     "#]]);
 }
 

@@ -332,7 +332,7 @@ impl World {
             }
             "ask" => {
                 self.apply(at, None, ShardCommand::Tick);
-                self.ask(&words, user)
+                self.ask(&words, showtime, user)
             }
             "find" => self.find(&words),
             _ => {

@@ -25,7 +25,7 @@ fn receipt_text(receipt: &TaxReceipt) -> String {
 impl World {
     /// Answers `ask quote h1 A1=1`, `ask exchange o1 h2 A1`, `ask prices o1`, `ask receipts o1`, `ask counter o1`,
     /// `ask codes` or `ask breakdown`.
-    pub(super) fn ask(&self, words: &[&str], user: UserId) -> String {
+    pub(super) fn ask(&self, words: &[&str], showtime: ShowtimeId, user: UserId) -> String {
         let number = || words[1][1..].parse().unwrap();
         let query = match words[0] {
             "quote" => {
@@ -36,8 +36,8 @@ impl World {
             "exchange" => ShardQuery::ExchangeQuote(Box::new(parse_exchange(&words[1..], user))),
             "prices" | "counter" => ShardQuery::OrderLines(OrderId::new(GROUP, number())),
             "receipts" => ShardQuery::OrderReceipts(OrderId::new(GROUP, number())),
-            "codes" => ShardQuery::PromoCodes(showtime_id()),
-            _ => ShardQuery::SalesBreakdown(showtime_id()),
+            "codes" => ShardQuery::PromoCodes(showtime),
+            _ => ShardQuery::SalesBreakdown(showtime),
         };
         match self.shard.query(&query) {
             ShardAnswer::Quote(Err(refusal)) | ShardAnswer::ExchangeQuote(Err(refusal)) => {

@@ -181,15 +181,15 @@ fn percentage_applies_to_the_unblocked_seats_of_each_date() {
     check(
         PRESALE,
         expect![[r#"
-        1s org tour cap 50% on=round1 => done
-        1s org block A4 on=date1      => done
-        supply round1                 => 3 open
-        2s ann hold A1 A2 on=date1    => refused: the round's cap leaves only 1 more places
-        2s ann hold A1 A2 on=date2    => h1 of ann: A1 A2, 10000 until 302s
-        3s org tour cap 25% on=round1 => done
-        3s ann change h1 add A3 remove A1 => h1 of ann: A2 A3, 10000 until 302s
-        supply date1                  => CapReached
-    "#]],
+            1s org tour cap 50% on=round1     => done
+            1s org block A4 on=date1          => done
+            supply round1                     => 3 open
+            2s ann hold A1 A2 on=date1        => refused: the round's cap leaves only 1 more places
+            2s ann hold A1 A2 on=date2        => h1 of ann: A1 A2, 10000 until 302s
+            3s org tour cap 25% on=round1     => done
+            3s ann change h1 add A3 remove A1 => h1 of ann: A2 A3, 10000 until 302s
+            supply date1                      => CapReached
+        "#]],
     );
 }
 
@@ -249,13 +249,13 @@ fn reserved_wheelchair_spaces_call_nobody_until_their_release() {
     check(
         setup,
         expect![[r#"
-        2s bob join on=date1            => #2 waiting, place 2, 1 ahead
-        supply round1                   => 2 reserved, 2 sold, OnlyAccessible
-        3s org start 3800s v2 on=date1  => done
-        199s bob show ticket on=round1  => #2 waiting, place 2, 1 ahead
-        200s bob show ticket on=round1  => #2 called, place 2, 0 ahead, claim by 320s
-        supply round1                   => 2 open, 2 sold
-    "#]],
+            2s bob join on=date1           => #2 waiting, place 2, 1 ahead
+            supply round1                  => 2 reserved, 2 sold, OnlyAccessible
+            3s org start 3800s v2 on=date1 => done
+            199s bob show ticket on=round1 => #2 waiting, place 2, 1 ahead
+            200s bob show ticket on=round1 => #2 called, place 2, 0 ahead, claim by 320s
+            supply round1                  => 2 open, 2 sold
+        "#]],
     );
 }
 
@@ -269,5 +269,24 @@ fn ballot_invites_nobody_for_reserved_wheelchair_spaces() {
         11s u1 show ticket on=round1 => #1 called, place 1, 0 ahead, claim by 110s
         11s u5 show ticket on=round1 => #5 waiting, place 2, 1 ahead
     "#]],
+    );
+}
+
+#[test]
+fn wheelchair_space_is_requested_and_offered_while_the_waitlist_is_off() {
+    let setup = "seats 1 4 2; 0s org accessible 1; 0s org start 9000s v1; 1s ann join; 1s ann claim; 1s ann hold A1 A2; \
+        1s cat join; 1s dan join; 1s eve join; 1s org offers 600s open; 1s dan enter 1; 1s org update waitlist=no";
+    check(
+        setup,
+        expect![[r#"
+            2s eve enter 1      => refused: the sale has no waitlist
+            2s cat wheelchair 1 => w2 with 0 ahead
+            supply 1            => 2 held, 1 reserved, InBaskets
+            3s ann release h1   => done
+            3s eve wheelchair 1 => w3 with 0 ahead
+            supply 1            => 2 open, 1 reserved
+            4s ann hold A1 A2   => h3 of ann: A1 A2, 10000 until 304s
+            supply 1            => 2 held, InBaskets
+        "#]],
     );
 }

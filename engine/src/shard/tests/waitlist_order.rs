@@ -217,6 +217,22 @@ fn list_opens_when_only_wheelchair_spaces_are_left_and_offers_them_only_on_reque
 }
 
 #[test]
+fn holds_do_not_visit_waitlists_that_they_cannot_serve() {
+    let mut world = World::new();
+    script(&mut world, "0s org tour create fifo");
+    for date in ["date1", "date2"] {
+        create_with_wheelchair_space(&mut world, parse_showtime(date));
+        script(&mut world, &format!("0s org tour join on={date}"));
+    }
+    script(&mut world, "1s ann join on=round1; 1s bob join on=round1; 1s ann claim on=round1; 1s ann hold B1 on=date1");
+    script(&mut world, "2s bob wheelchair 1 on=date1; 2s cat enter 1 on=date1");
+    assert_eq!(world.shard.dates_to_serve(commands::tours::TOUR), []);
+
+    script(&mut world, "3s ann hold B1 on=date2");
+    assert_eq!(positions(&world, "bob cat", "date1"), "offered 1");
+}
+
+#[test]
 fn band_whose_day_is_over_takes_no_entries() {
     let mut world = World::new();
     script(&mut world, "0s org sale passthrough waitlist=yes; 0s org block B1 B2 B3 B4 B5 B6 B7 B8");
@@ -243,7 +259,7 @@ fn ended_entry_keeps_its_address_and_reason_for_a_week() {
     for (lines, wanted) in [
         ("2s ann unwait w1", EntryEnding::Left),
         ("2s org unblock A1; 3s ann release h1", EntryEnding::Left),
-        ("2s org unblock A1; 400s org tick", EntryEnding::OfferExpired),
+        ("2s org unblock A1; 400s org show due", EntryEnding::OfferExpired),
         ("2s org close", EntryEnding::SaleEnded),
         ("2s org start 100s v1; 2s org apply 1 replace", EntryEnding::Replaced),
         ("2s org people revoke 1", EntryEnding::Revoked),

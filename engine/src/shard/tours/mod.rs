@@ -14,8 +14,6 @@ mod rounds;
 mod status;
 mod turns;
 
-pub(super) use rounds::RoundEnd;
-
 use super::Shard;
 use super::queue_commands::report_presence::IDLE_TIMEOUT;
 use super::showtime::{Showtime, Temporary};

@@ -7,16 +7,8 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::showtime::Showtime;
+use crate::shard::showtime::{RoundEnd, Showtime};
 use crate::{Event, QueueState, Refusal, Rules, ShowtimeId, TourId};
-use serde::{Deserialize, Serialize};
-
-/// Why a round has closed for good.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::shard) enum RoundEnd {
-    Superseded,
-    Removed,
-}
 
 impl Showtime {
     pub(in crate::shard) fn is_calling(&self) -> bool {

@@ -1,6 +1,6 @@
 //! Removes entries. The email address outlasts its entry for a week, so that a relay can say why the entry has ended.
 
-use super::entry::GivenContact;
+use super::entry::{EndedEntry, GivenContact};
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
@@ -9,16 +9,6 @@ use crate::{
     Contact, ENDED_ENTRY_RETENTION, EndedWaitlistEntry, EntryEnding, ExactAddress, LeaveWaitlist, OfferId,
     OrganisationId, ShowtimeId, Timestamp, UserId,
 };
-use serde::{Deserialize, Serialize};
-
-/// An entry that has ended. It does not say what the entry asked for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::shard) struct EndedEntry {
-    pub(super) showtime: ShowtimeId,
-    user: UserId,
-    ending: EntryEnding,
-    erase_at: Timestamp,
-}
 
 impl Shard {
     /// Removes an entry, which must exist. Without an `ending`, its buyer gets no email about that.
@@ -47,8 +37,8 @@ impl Shard {
     /// Ends an entry, which must exist, because its buyer may no longer take part in the sale.
     pub(in crate::shard) fn revoke_entry(&mut self, entry: OfferId, user: UserId, events: &mut Events) {
         self.leave_waitlist(&LeaveWaitlist { entry, user }, events).expect("the caller found the entry");
-        if let Some(ended) = self.waitlist_records.ended.get(entry.counter()).copied() {
-            self.waitlist_records.ended.insert(entry.counter(), EndedEntry { ending: EntryEnding::Revoked, ..ended });
+        if let Some(ended) = self.waitlist_records.ended.get_mut(entry.counter()) {
+            ended.ending = EntryEnding::Revoked;
         }
     }
 

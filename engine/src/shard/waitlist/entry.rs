@@ -1,7 +1,6 @@
 //! `EnterWaitlist`, `RequestWheelchairSpace` and `SetWaitlistTerms`: when a waitlist takes entries, where offers are sent, and
 //! how long they stand.
 
-use super::endings::EndedEntry;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
 use crate::protocol::validation::check_text;
@@ -12,12 +11,21 @@ use crate::shard::waitlist_index::{Entry, Priority, SeatRequest};
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
-    CategoryId, Contact, EnterWaitlist, Event, ExactAddress, HoldId, JoinWaitlist, Method, Millis, OFFER_TTL_MAX,
-    OfferId, Outcome, Refusal, SeatState, SetWaitlistTerms, Shortage, ShowtimeId, Timestamp, UserId, WaitlistChoices,
-    WaitlistDemand, WaitlistEntry, WaitlistOffers, WaitlistStatus, WaitlistTerms,
+    CategoryId, Contact, EnterWaitlist, EntryEnding, Event, ExactAddress, HoldId, JoinWaitlist, Method, Millis,
+    OFFER_TTL_MAX, OfferId, Outcome, Refusal, SeatState, SetWaitlistTerms, Shortage, ShowtimeId, Timestamp, UserId,
+    WaitlistChoices, WaitlistDemand, WaitlistEntry, WaitlistOffers, WaitlistStatus, WaitlistTerms,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// An entry that has ended. It does not say what the entry asked for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::shard) struct EndedEntry {
+    pub(super) showtime: ShowtimeId,
+    pub(super) user: UserId,
+    pub(super) ending: EntryEnding,
+    pub(super) erase_at: Timestamp,
+}
 
 /// The command by which a buyer joins a waitlist.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -150,10 +158,10 @@ impl Shard {
         if showtime.sale().method == Method::Reject {
             return Err(Refusal::SaleRejects);
         }
-        if !showtime.sale().waitlist {
+        if !showtime.sale().waitlist && kind != EntryKind::Wheelchair {
             return Err(Refusal::NoWaitlist);
         }
-        if !showtime.is_waitlist_active() {
+        if !showtime.allows_offers() {
             return Err(self.wrong_queue_state(id));
         }
         let queue = if kind == EntryKind::Wheelchair {
@@ -368,7 +376,7 @@ impl Shard {
         let showtime = self.seated_showtime(id).ok()?;
         Some(WaitlistChoices {
             takes_wheelchair_requests: self.state.rules().ranks_waitlists
-                && showtime.is_waitlist_active()
+                && showtime.allows_offers()
                 && !showtime.seats.layout().with_space.is_empty()
                 && self.queue_of_wheelchair_users(showtime).is_some(),
             wheelchair_requests: showtime.waitlist.wheelchair_requests() as u64,

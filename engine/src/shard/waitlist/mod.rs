@@ -13,12 +13,13 @@
 //!
 //! An entry names a quantity, an optional category, and whether the seats must be adjacent. It gets seats or places in
 //! one area, never a mixture. It never gets blocked seats, or more than the limits and the supply allow. Only a request for a
-//! wheelchair space gets such a space or a companion seat, and only while the queue has nothing open.
+//! wheelchair space gets such a space or a companion seat, and only while the queue has nothing open. Such requests are
+//! taken and served even if the sale's waitlist is off, because the queue calls nobody for reserved spaces.
 //! An offer is a hold. Closing the queue ends waiting entries permanently, but offers stand.
 //!
 //! [`entry`] adds entries, [`ranking`] orders them, [`offers`] serves them, and [`endings`] removes them.
 
-pub(crate) mod endings;
+mod endings;
 pub(crate) mod entry;
 mod notices;
 mod offers;
@@ -113,11 +114,20 @@ impl Showtime {
         if is_promised { 0 } else { self.areas[area].available() }
     }
 
-    /// Whether freed seats go to the waitlist now.
+    /// Whether the state of the sale allows entries and offers. Only those for ordinary seats also need the waitlist to be on.
+    fn allows_offers(&self) -> bool {
+        self.sale().method != Method::Reject && matches!(self.queue.head.state, QueueState::Open | QueueState::Paused)
+    }
+
+    /// Whether freed ordinary seats go to the waitlist now.
     pub(super) fn is_waitlist_active(&self) -> bool {
-        self.sale().waitlist
-            && self.sale().method != Method::Reject
-            && matches!(self.queue.head.state, QueueState::Open | QueueState::Paused)
+        self.sale().waitlist && self.allows_offers()
+    }
+
+    /// Whether an entry waits that would get an offer if its seats were free.
+    fn has_entries_to_serve(&self) -> bool {
+        let waiting = if self.sale().waitlist { self.waitlist.len() } else { self.waitlist.wheelchair_requests() };
+        waiting > 0 && self.allows_offers()
     }
 
     /// Whether a waiting entry would take a place of this category.

@@ -12,6 +12,7 @@ use crate::shard::showtime::Showtime;
 use crate::shard::supply::Claimant;
 use crate::shard::waitlist_index::{Entry, MatchKey, Priority, SeatRequest};
 use crate::{EntryEnding, Event, ExactAddress, HoldId, Millis, OfferId, Places, Rules, ShowtimeId, Timestamp, TourId};
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The delay before the next step, when one step could not offer all free seats.
@@ -37,11 +38,16 @@ impl Showtime {
         Some(Places { seats: paired.or_else(|| search(false))?.into(), areas: Vec::new() })
     }
 
+    /// Whether an entry waits for ordinary seats, and some are free.
+    fn may_offer_ordinary_seats(&self) -> bool {
+        self.sale().waitlist && self.waitlist.len() > self.waitlist.wheelchair_requests() && self.stock().free > 0
+    }
+
     /// Refreshes the free-seat cache of each category that could satisfy a waiting entry.
     fn refresh_free_seat_caches(&mut self) {
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
         let mut wanted = BTreeSet::new();
-        for &(_, MatchKey { wish, taken, .. }) in &self.waitlist.heads {
+        for &(_, MatchKey { wish, taken, .. }) in self.waitlist.heads.iter().filter(|(_, key)| !key.is_wheelchair) {
             let available = *available.entry(wish.category).or_insert_with(|| self.available(wish.category));
             if available >= wish.quantity && self.is_within_buyer_limit(taken, wish.quantity) {
                 wanted.insert(wish.category);
@@ -68,10 +74,10 @@ impl Shard {
 
     /// The best-ranked entry that free seats satisfy within the supply.
     pub(super) fn next_offer(&self, showtime: &Showtime) -> Option<(u64, MatchKey)> {
-        if !showtime.is_waitlist_active() || showtime.waitlist.len() == 0 || !showtime.has_free_seats() {
+        if !showtime.has_entries_to_serve() || !showtime.has_free_seats() {
             return None;
         }
-        let room = self.room_for_offer(showtime);
+        let room = if showtime.may_offer_ordinary_seats() { self.room_for_offer(showtime) } else { 0 };
         let has_spaces = showtime.waitlist.wheelchair_requests() > 0 && self.offers_wheelchair_spaces(showtime.id);
         // Entries with the same key are equally satisfiable, so check only the first. There may be many keys, so do the
         // cheapest check first: the counts, then a scan of the seats. The expensive seat search runs only if both pass.
@@ -108,10 +114,24 @@ impl Shard {
         self.freed.insert(id);
     }
 
-    /// Makes the current step look at each waitlist of a tour.
+    /// Makes the current step look at the waitlists of a tour that it could rank or serve.
     pub(super) fn review_waitlists_of(&mut self, tour: TourId) {
-        let dates = self.showtimes.unclosed(tour.date_ids());
-        self.freed.extend(dates.filter(|date| date.waitlist.len() > 0).map(|date| date.id));
+        let dates = self.dates_to_serve(tour);
+        self.freed.extend(dates);
+    }
+
+    /// Every hold of a tour comes here, so the supply is computed at most once, and not for each date.
+    pub(in crate::shard) fn dates_to_serve(&self, tour: TourId) -> Vec<ShowtimeId> {
+        let last_round = LazyCell::new(|| self.round_to_rank_by(tour.first_round()));
+        let has_nothing_open =
+            LazyCell::new(|| self.supply(&self.showtimes[&self.current_round(tour)]).callable() == 0);
+        let dates = self.showtimes.unclosed(tour.date_ids()).filter(|date| {
+            date.has_entries_to_serve()
+                && (self.pending_ranking(date.id, *last_round).is_some()
+                    || date.may_offer_ordinary_seats()
+                    || date.waitlist.wheelchair_requests() > 0 && date.has_free_seats() && *has_nothing_open)
+        });
+        dates.map(|date| date.id).collect()
     }
 
     /// Notes the waitlists that these events may serve without freeing a seat there. A tour's dates share their caps and
@@ -126,9 +146,10 @@ impl Shard {
             if last.replace(id) == Some(id) {
                 continue;
             }
+            let offers_spaces = |it: &Showtime| it.waitlist.wheelchair_requests() > 0 && it.stock().callable() == 0;
             if let Some(tour) = self.tour_of(id) {
                 self.review_waitlists_of(tour);
-            } else if self.showtimes.unclosed(id..=id).any(|it| it.waitlist.wheelchair_requests() > 0) {
+            } else if self.showtimes.unclosed(id..=id).any(offers_spaces) {
                 self.freed.insert(id);
             }
         }
@@ -143,8 +164,7 @@ impl Shard {
             let Some(id) = self.freed.pop_first() else { return };
             self.block_removed_seats(id, events);
             self.withhold_ended_places(id, events);
-            let offers = |showtime: &Showtime| showtime.is_waitlist_active() && showtime.waitlist.len() > 0;
-            if self.showtimes.get(&id).is_some_and(|showtime| offers(showtime) && showtime.offers_due().is_none()) {
+            if self.showtimes.get(&id).is_some_and(|it| it.has_entries_to_serve() && it.offers_due().is_none()) {
                 self.serve_waitlist(id, events);
             }
         }

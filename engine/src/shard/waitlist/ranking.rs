@@ -42,7 +42,7 @@ impl Shard {
     }
 
     /// The last round of a date's tour, if it calls buyers.
-    fn round_to_rank_by(&self, id: ShowtimeId) -> Option<QueueId> {
+    pub(super) fn round_to_rank_by(&self, id: ShowtimeId) -> Option<QueueId> {
         if !self.state.rules().ranks_waitlists {
             return None;
         }
@@ -79,16 +79,18 @@ impl Shard {
         self.unused_place(self.round_to_rank_by(id)?, user)
     }
 
+    /// The round by which some entries of a date are still to be ranked, and the first of their buyers.
+    pub(super) fn pending_ranking(&self, id: ShowtimeId, last_round: Option<QueueId>) -> Option<(QueueId, UserId)> {
+        let stored = self.ranking_of(id);
+        match last_round {
+            Some(round) if stored.is_none_or(|it| it.round != round) => Some((round, UserId(0))),
+            _ => stored.and_then(|it| Some((it.round, it.next?))),
+        }
+    }
+
     /// Gives the next entries their places, if the last round has changed. Returns whether all entries have theirs.
     pub(super) fn rank_entries(&mut self, id: ShowtimeId) -> bool {
-        let stored = self.ranking_of(id);
-        let ranking = match self.round_to_rank_by(id) {
-            Some(round) if stored.is_none_or(|it| it.round != round) => {
-                Some(WaitlistRanking { round, next: Some(UserId(0)) })
-            }
-            _ => stored,
-        };
-        let Some(WaitlistRanking { round, next: Some(from) }) = ranking else { return true };
+        let Some((round, from)) = self.pending_ranking(id, self.round_to_rank_by(id)) else { return true };
         let mut rest = self.showtimes[&id].waitlist.by_user.range(from..).map(|(&user, it)| (user, it.rank.counter));
         let batch: Vec<_> = rest.by_ref().take(self.offers_left).collect();
         let next = rest.next().map(|(user, _)| user);

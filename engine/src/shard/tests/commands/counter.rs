@@ -89,7 +89,7 @@ fn hold_at_counter() -> Entry {
                     row!(HoldAtCounter, "WrongQueueState", "5s org apply 7 replace", |_ask| {}),
                     &["ShowtimeCanceled"],
                 ),
-                row!(HoldAtCounter, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                with_setup(row!(HoldAtCounter, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                 with_setup(row!(HoldAtCounter, "HoldIsOffer", |_ask| {}), |world| {
                     world.shard.holds.get_mut(3).unwrap().offer = Some(OfferId::new(GROUP, 1));
                 }),
@@ -172,7 +172,7 @@ fn sell_at_counter() -> Entry {
                     &["HoldGone", "AtCapacity"],
                 ),
                 exclusive_with(
-                    row!(SellAtCounter, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    with_setup(row!(SellAtCounter, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                     &["HoldHasOrder"],
                 ),
                 row!(SellAtCounter, "Pricing", |args| args.selection.promo_code = Some("NONE".into())),
@@ -366,7 +366,7 @@ fn exchange_seats() -> Entry {
                 row!(ExchangeSeats, "HoldGone", "5s @1 release h3", |_ask| {}),
                 row!(ExchangeSeats, "NoSuchOrder", |args| args.exchange.order = NO_ORDER),
                 exclusive_with(
-                    row!(ExchangeSeats, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    with_setup(row!(ExchangeSeats, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                     &["HoldHasOrder", "WrongOrderState"],
                 ),
                 exclusive_with(row!(ExchangeSeats, "HoldHasOrder", "5s @1 order h3", |_ask| {}), &["HoldGone"]),

@@ -199,7 +199,7 @@ fn create_order() -> Entry {
                 ),
                 with_setup(row!(CreateOrder, "AtCapacity", |_ask| {}), money::order_up_to_limit),
                 exclusive_with(
-                    row!(CreateOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    with_setup(row!(CreateOrder, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
                 exclusive_with(

@@ -46,7 +46,7 @@ use crate::shard::model::{Model, ModelShowtime, ModelTicketState};
 use crate::testing::precedence::{Case, Row, in_order, sorted_samples};
 use crate::testing::rng::SeededRng;
 use any::Targets;
-pub(super) use passes::create_with_wheelchair_space;
+pub(super) use passes::{create_with_wheelchair_space, reserve_accessible_seats};
 use std::sync::LazyLock;
 
 /// The test specification of one command.
@@ -272,6 +272,16 @@ pub(super) fn apply_request(
     command: ShardCommand,
 ) -> Result<Outcome, Refusal> {
     world.shard.apply(world.shard.now(), &[Envelope { request, command }]).remove(0).result
+}
+
+/// Cancels the showtime, and leaves it as it is until a step reaches its baskets.
+fn cancel_but_keep_baskets(world: &mut World) {
+    let showtime = showtime_id();
+    let args = CancelShowtime { showtime, reason: "Storm".into() };
+    world.shard.cancel_showtime(&args, &mut crate::group_state::Events::default()).unwrap();
+    for (at, due) in Vec::from_iter(world.shard.basket_release_deadlines()) {
+        world.shard.deadlines.remove(at, due);
+    }
 }
 
 fn unknown_showtime() -> ShowtimeId {

@@ -45,7 +45,7 @@ fn place_order() -> Entry {
                 ),
                 with_setup(row!(PlaceOrder, "AtCapacity", |_ask| {}), order_up_to_limit),
                 exclusive_with(
-                    row!(PlaceOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    with_setup(row!(PlaceOrder, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
                 // Eve has ordered two seats.
@@ -102,7 +102,7 @@ fn place_named_order() -> Entry {
                 ),
                 with_setup(row!(PlaceNamedOrder, "AtCapacity", |_ask| {}), order_up_to_limit),
                 exclusive_with(
-                    row!(PlaceNamedOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    with_setup(row!(PlaceNamedOrder, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
                 exclusive_with(

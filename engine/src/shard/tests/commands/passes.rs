@@ -179,7 +179,7 @@ fn fill_address(world: &mut World, id: ShowtimeId) {
     showtime.addresses.insert(showtime.address_key("a@b.example", rules), 100);
 }
 
-/// Creates an open queue with a waitlist. A1 is a wheelchair space, A2 its companion seat, and only B1 is on sale too.
+/// Creates an open queue with a waitlist. A1 is a reserved wheelchair space, A2 its companion seat, and only B1 is on sale too.
 pub(in crate::shard::tests) fn create_with_wheelchair_space(world: &mut World, showtime: ShowtimeId) {
     let mut map = SeatMap::clone(&small_venue());
     map.areas.clear();
@@ -193,6 +193,17 @@ pub(in crate::shard::tests) fn create_with_wheelchair_space(world: &mut World, s
     let seats = (2..8).chain(9..16).map(SeatId).collect();
     let block = BlockSeats { showtime, seats, reason: "Stage".into(), channel: None };
     apply_request(world, None, ShardCommand::BlockSeats(block)).unwrap();
+    for command in reserve_accessible_seats(showtime) {
+        apply_request(world, None, command).unwrap();
+    }
+}
+
+/// Reserves the wheelchair spaces and companion seats for the first ten days.
+pub(in crate::shard::tests) fn reserve_accessible_seats(showtime: ShowtimeId) -> [ShardCommand; 2] {
+    [
+        ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: Some(1) }),
+        ShardCommand::SetStart(SetStart { showtime, starts_at: Timestamp(241 * 3_600_000), version: 1 }),
+    ]
 }
 
 fn request_wheelchair_space() -> Entry {
@@ -230,9 +241,6 @@ fn request_wheelchair_space() -> Entry {
                 with_setup(row!(RequestWheelchairSpace, "SaleRejects", |_ask| {}), |world| {
                     change_second(world, |sale| sale.method = Method::Reject);
                 }),
-                with_setup(row!(RequestWheelchairSpace, "NoWaitlist", |_ask| {}), |world| {
-                    change_second(world, |sale| sale.waitlist = false);
-                }),
                 row!(RequestWheelchairSpace, "WrongQueueState", "5s org close on=2", |_ask| {}),
                 row!(RequestWheelchairSpace, "NotAdmitted", |args| args.request.user = user_id("ivy")),
                 with_setup(row!(RequestWheelchairSpace, "BuyerLimit", |_ask| {}), |world| {
@@ -248,7 +256,7 @@ fn request_wheelchair_space() -> Entry {
             ]
         },
         weight: 0,
-        may_have_effect: |_, show| show.sale.waitlist,
+        may_have_effect: |_, _| true,
         generate: |dice, model, of| for_space((enter_waitlist().generate)(dice, model, of)),
     }
 }

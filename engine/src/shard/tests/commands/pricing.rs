@@ -184,7 +184,7 @@ fn place_priced_order() -> Entry {
                     &["HoldGone", "AtCapacity"],
                 ),
                 exclusive_with(
-                    row!(PlacePricedOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    with_setup(row!(PlacePricedOrder, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
                 exclusive_with(

@@ -37,7 +37,7 @@ fn place_referenced_order() -> Entry {
                 ),
                 with_setup(row!(PlaceReferencedOrder, "AtCapacity", |_ask| {}), order_up_to_limit),
                 exclusive_with(
-                    row!(PlaceReferencedOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    with_setup(row!(PlaceReferencedOrder, "ShowtimeCanceled", |_ask| {}), cancel_but_keep_baskets),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
                 exclusive_with(

@@ -56,6 +56,27 @@ pub(in crate::shard::tests) fn random_cap_change(dice: &mut SeededRng, round: u8
     tour_command(TOUR, TourChange::SetCap(TOUR.round(round).own_queue(), cap))
 }
 
+fn random_quick_round(dice: &mut SeededRng, method: Method, opens_at: u64) -> NewRound {
+    let round = random_round(dice, opens_at);
+    let admission =
+        Admission { rate_per_minute: 600_000, active_max: 5, claim_ttl: Millis(20_000), session_ttl: Millis(60_000) };
+    NewRound { sale: Sale { method, prequeue_at: None, beacon: None, admission, ..round.sale }, ..round }
+}
+
+/// Like [`random_overlapping_rounds`], with a limit of four and rounds that call buyers quickly.
+pub(in crate::shard::tests) fn random_quick_overlapping_rounds(dice: &mut SeededRng) -> ShardCommand {
+    let ballot = as_ballot(random_quick_round(dice, Method::Draw, 500), Millis(600_000));
+    let rounds = vec![ballot, random_quick_round(dice, Method::Fifo, 3_000)];
+    let limit = TourLimit { seats_max: Some(4), counts_addresses: false };
+    tour_command(TOUR, TourChange::Create(OrganisationId(1), limit, rounds))
+}
+
+/// One round that is open from the start, and calls buyers quickly.
+pub(in crate::shard::tests) fn random_open_creation(dice: &mut SeededRng) -> ShardCommand {
+    let round = random_quick_round(dice, Method::Fifo, 0);
+    tour_command(TOUR, TourChange::Create(OrganisationId(1), random_limit(dice), vec![round]))
+}
+
 /// A ballot with long turns, and a general sale that opens while they last.
 pub(in crate::shard::tests) fn random_overlapping_rounds(dice: &mut SeededRng) -> ShardCommand {
     let mut ballot = as_ballot(random_round(dice, 500), Millis(dice.pick(&[20_000, 600_000])));

@@ -1,8 +1,8 @@
 //! Random runs with a tour, and the rules that every step of a tour must keep.
 
 use super::commands::tours::{
-    TOUR, join_command, random_ballot_creation, random_cap_change, random_creation, random_overlapping_rounds,
-    random_pass_terms,
+    TOUR, join_command, random_ballot_creation, random_cap_change, random_creation, random_open_creation,
+    random_overlapping_rounds, random_pass_terms, random_quick_overlapping_rounds,
 };
 use super::*;
 
@@ -177,7 +177,7 @@ fn run_tours(
     plan: fn(&mut SeededRng, Vec<ShardCommand>) -> Vec<ShardCommand>,
 ) -> Coverage {
     let mut tally = Coverage::default();
-    for seed in (4..).filter(|seed| (2..198).contains(&(seed % 200))).take(command_count(commands) as usize / 500) {
+    for seed in (4..).filter(|seed| (2..198).contains(&(seed % 200))).take(commands as usize / 500) {
         let mix = Some([MIX, more].concat());
         let mut generator = CommandGenerator { mix, favours_relays: None, ..CommandGenerator::new(seed) };
         generator.favours_identity = seed.is_multiple_of(4);
@@ -200,7 +200,7 @@ fn run_tours(
 
 #[test]
 fn machine_and_model_agree_on_tours() {
-    let tally = run_tours(&[], 20_000, |dice, dates| [vec![random_creation(dice)], dates].concat());
+    let tally = run_tours(&[], command_count(20_000), |dice, dates| [vec![random_creation(dice)], dates].concat());
     for (command, refusal) in [("HoldSeats", "BuyerLimit"), ("JoinQueue", "BuyerLimit"), ("PlaceOrder", "AddressLimit")]
     {
         assert!(tally.reasons.contains(&(command.into(), refusal.into())), "{command} never got {refusal}");
@@ -210,7 +210,7 @@ fn machine_and_model_agree_on_tours() {
 
 #[test]
 fn machine_and_model_agree_on_ballots() {
-    let tally = run_tours(&[("ChangeTour", 8), ("LeaveQueue", 1)], 15_000, |dice, dates| {
+    let tally = run_tours(&[("ChangeTour", 8), ("LeaveQueue", 1)], command_count(15_000), |dice, dates| {
         let entries = (1..=6 + dice.below(8)).map(ballot_entry);
         [vec![random_ballot_creation(dice)], dates, entries.collect()].concat()
     });
@@ -220,10 +220,9 @@ fn machine_and_model_agree_on_ballots() {
     }
 }
 
-#[test]
-fn machine_and_model_agree_on_ballots_whose_dates_change() {
+fn run_ballots_whose_dates_change(commands: u64) {
     let more = [("ChangeTour", 6), ("SetStart", 2), ("CancelShowtime", 1), ("UpdateSale", 3), ("SetQueueMessage", 1)];
-    let tally = run_tours(&more, 10_000, |dice, dates| {
+    let tally = run_tours(&more, commands, |dice, dates| {
         let starts_at = Timestamp(dice.pick(&[5_000, 40_000, 200_000]));
         let start = ShardCommand::SetStart(SetStart { showtime: TOUR.date(0), starts_at, version: 1 });
         // The last entrants use the addresses of the first, one of whom has closed their account.
@@ -241,6 +240,26 @@ fn machine_and_model_agree_on_ballots_whose_dates_change() {
     }
 }
 
+#[test]
+fn machine_and_model_agree_on_ballots_whose_dates_change() {
+    run_ballots_whose_dates_change(command_count(1_500));
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_machine_and_model_agree_on_ballots_whose_dates_change() {
+    run_ballots_whose_dates_change(command_count(LONG) / 6);
+}
+
+/// Most of these tours sell from their first command.
+fn random_busy_creation(dice: &mut SeededRng) -> ShardCommand {
+    if dice.one_in(3) { random_creation(dice) } else { random_open_creation(dice) }
+}
+
+fn created_dates(commands: &mut [ShardCommand]) -> impl Iterator<Item = &mut CreateShowtime> {
+    commands.iter_mut().filter_map(|it| if let ShardCommand::CreateShowtime(date) = it { Some(date) } else { None })
+}
+
 fn ballot_entry(number: u64) -> ShardCommand {
     let credentials = Credentials { address: Some(AddressKey(number.into())), ..Credentials::default() };
     let user = UserId(number.into());
@@ -250,18 +269,39 @@ fn ballot_entry(number: u64) -> ShardCommand {
 
 #[test]
 fn machine_and_model_agree_on_caps() {
-    let tally = run_tours(&[("ReleaseHold", 1)], 10_000, |dice, dates| {
+    let tally = run_tours(&[("ReleaseHold", 1), ("ChangeHold", 10)], command_count(10_000), |dice, mut dates| {
         let caps = vec![random_cap_change(dice, 0), random_cap_change(dice, 1)];
-        [vec![random_creation(dice)], dates, caps].concat()
+        for date in created_dates(&mut dates) {
+            date.sale =
+                Sale { method: Method::Fifo, hold_ttl: Millis(30_000), seats_per_hold_max: 4, ..date.sale.clone() };
+        }
+        [vec![random_busy_creation(dice)], dates, caps].concat()
     });
     for command in ["HoldSeats", "ChangeHold"] {
         assert!(tally.reasons.contains(&(command.into(), "CapReached".into())), "{command} never reached a cap");
     }
 }
 
-#[test]
-fn machine_and_model_agree_on_a_general_sale_after_a_ballot() {
-    let tally = run_tours(&[("LeaveQueue", 1)], 15_000, |dice, dates| {
+/// Two winners are promised eight of a date's nine seats, and the general sale calls a buyer for the last.
+fn plan_one_unpromised_seat(dice: &mut SeededRng, mut dates: Vec<ShardCommand>) -> Vec<ShardCommand> {
+    dates.truncate(2);
+    let date = created_dates(&mut dates).next().unwrap();
+    date.sale.method = Method::Fifo;
+    date.sale.seats_per_hold_max = 4;
+    date.sale.prevent_orphans = false;
+    std::sync::Arc::make_mut(&mut date.seat_map).areas.clear();
+    let free = date.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED == 0 && !seat.is_removed());
+    let seats = free.skip(9).map(|(_, index)| SeatId(index)).collect();
+    let block = BlockSeats { showtime: date.showtime, seats, reason: "Stage".into(), channel: None };
+    let last = vec![ShardCommand::BlockSeats(block), ballot_entry(1), ballot_entry(2)];
+    [vec![random_quick_overlapping_rounds(dice)], dates, last].concat()
+}
+
+fn run_general_sales_after_ballots(commands: u64) {
+    let tally = run_tours(&[("LeaveQueue", 1)], commands, |dice, dates| {
+        if !dice.one_in(3) {
+            return plan_one_unpromised_seat(dice, dates);
+        }
         let mut planned = [vec![random_overlapping_rounds(dice)], dates].concat();
         if dice.one_in(3) {
             planned.push(random_cap_change(dice, 0));
@@ -279,9 +319,20 @@ fn machine_and_model_agree_on_a_general_sale_after_a_ballot() {
 }
 
 #[test]
+fn machine_and_model_agree_on_a_general_sale_after_a_ballot() {
+    run_general_sales_after_ballots(command_count(4_000));
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_machine_and_model_agree_on_a_general_sale_after_a_ballot() {
+    run_general_sales_after_ballots(command_count(LONG) / 6);
+}
+
+#[test]
 fn machine_and_model_agree_on_pass_terms() {
     let more = [("PlaceNamedOrder", 4), ("TransferPass", 6), ("AcceptPassTransfer", 4), ("ApplyChanges", 2)];
-    let tally = run_tours(&more, 15_000, |dice, dates| {
+    let tally = run_tours(&more, command_count(15_000), |dice, dates| {
         let showtime = TOUR.date(0);
         let start = ShowtimeChange::Start(Timestamp(3_600_000 + dice.pick(&[20_000, 60_000, 120_000])), 1);
         let changes = vec![ShowtimeChange::PassTerms(random_pass_terms(dice)), start];
@@ -292,8 +343,7 @@ fn machine_and_model_agree_on_pass_terms() {
 }
 
 /// The model asserts that no offer passes over a better-ranked entry.
-#[test]
-fn machine_and_model_agree_on_waitlists() {
+fn run_waitlists(commands: u64) {
     let more = [
         ("EnterWaitlist", 12),
         ("RequestWheelchairSpace", 5),
@@ -301,25 +351,50 @@ fn machine_and_model_agree_on_waitlists() {
         ("UnblockSeats", 6),
         ("BlockSeats", 2),
     ];
-    let tally = run_tours(&more, 15_000, |dice, mut dates| {
+    let tally = run_tours(&more, commands, |dice, mut dates| {
         let mut opened = Vec::new();
-        for command in &mut dates {
-            let ShardCommand::CreateShowtime(date) = command else { continue };
-            date.sale.waitlist = true;
+        for date in created_dates(&mut dates) {
+            date.sale.method = Method::Fifo;
+            date.sale.waitlist = !dice.one_in(5);
+            // Free standing places would satisfy most requests, and keep the round calling.
+            std::sync::Arc::make_mut(&mut date.seat_map).areas.clear();
             let showtime = date.showtime;
+            opened.extend(commands::reserve_accessible_seats(showtime));
             let terms = WaitlistTerms { offer_ttl: Millis(20_000), is_open: true };
             opened.push(ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms }));
-            // The first seats include a wheelchair space, if the venue has any.
-            let seats = (3..date.seat_map.seat_count() as u32).map(SeatId).collect();
+            let ordinary = date.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_WHEELCHAIR == 0);
+            let seats = ordinary.map(|(_, index)| SeatId(index)).collect();
             opened.push(ShardCommand::BlockSeats(BlockSeats {
                 showtime,
                 seats,
                 reason: "Stage".into(),
                 channel: None,
             }));
+            for user in (1..=4).map(UserId) {
+                let request = JoinWaitlist {
+                    showtime,
+                    user,
+                    quantity: 1 + dice.below(2) as u32,
+                    category: None,
+                    together: false,
+                };
+                opened.push(ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(5 - user.0) }));
+                opened.push(ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: None })));
+            }
         }
-        [vec![random_creation(dice)], dates, opened].concat()
+        [vec![random_busy_creation(dice)], dates, opened].concat()
     });
     assert!(tally.events.get(&EventKind::WaitlistOffered) >= Some(&20), "{tally:?}");
     assert!(tally.done.contains_key("RequestWheelchairSpace"), "{tally:?}");
+}
+
+#[test]
+fn machine_and_model_agree_on_waitlists() {
+    run_waitlists(command_count(6_000));
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_machine_and_model_agree_on_waitlists() {
+    run_waitlists(command_count(LONG) / 6);
 }
