@@ -22,7 +22,7 @@ endpoints!(
     /// last round, and all others behind them by arrival.
     ///
     /// A request with `wheelchair` needs no sell-out, but a place in the queue, or in a tour's last round. It is served
-    /// whenever that queue has no other seats left.
+    /// whenever that queue has no other seats left, even if the sale's `waitlist` is off.
     pub static JOIN_WAITLIST: Endpoint<ShowtimeId, WaitlistInput, WaitlistEntryBody> =
         Endpoint::post("/api/v1/showtimes/{showtime}/waitlist")
             .for_owner()

@@ -12,7 +12,6 @@ const CODES: [&str; 13] = [
     "no_general_sale",
     "beacon_unreachable",
     "no_email",
-    "no_wheelchair_requests",
     "late_codes",
     "shared_shard",
     "above_payment_limit",

@@ -50,11 +50,12 @@ async fn choose_date(round: ShowtimeId, mut visit: Visit) -> Result<Response, Pr
     let app = visit.app.clone();
     let queue = app.ctx.cache.queue(round.own_queue()).await?;
     let status = queue.status().await?;
-    let dates = status.tour_dates().filter(|(_, it)| it.has_waitlist).map(|(date, _)| WaitlistDate {
-        showtime: date.showtime.to_string(),
-        starts_at: moment(date.starts_at, date.venue.time_zone.as_deref()),
-        venue: date.venue.name.clone(),
-    });
+    let dates =
+        status.tour_dates().filter(|(_, it)| it.has_waitlist || it.supply.reserved > 0).map(|(date, _)| WaitlistDate {
+            showtime: date.showtime.to_string(),
+            starts_at: moment(date.starts_at, date.venue.time_zone.as_deref()),
+            venue: date.venue.name.clone(),
+        });
     let dates: Vec<_> = dates.collect();
     let state = match &dates[..] {
         [] => WaitlistState::NoSpaces,
@@ -163,7 +164,15 @@ async fn render_page(
     if let BuyerStage::Offered(_) = buyer.stage(&status) {
         return visit.redirect(&pay_path_of(id), Some((id.group(), index)), None);
     }
-    let entry = buyer.entry.as_deref().filter(|entry| entry.view.hold.is_none());
+    let entry = match (buyer.entry.as_deref(), visit.caller) {
+        (Some(entry), _) => with_retry(|| EntryWithShowtime::load(&app.ctx, entry.clone())).await?,
+        // While the waitlist is off, the buyer's state omits a waiting entry, such as a request for a wheelchair space.
+        (None, Some(caller)) if !status.view.sale.waitlist && caller.covers_showtime(id) => {
+            with_retry(|| app.queue.find_waitlist_entry(caller, id)).await?
+        }
+        (None, _) => None,
+    };
+    let entry = entry.filter(|found| found.entry.view.hold.is_none());
     if entry.is_none()
         && problem.is_none()
         && let Some(order) = order_to_pay(&app, &buyer, &status).await
@@ -175,10 +184,6 @@ async fn render_page(
     }
     visit.frame.bought = bought(&buyer);
     let has_explanation = message.is_some() || !forms.wrong.is_empty();
-    let entry = match entry {
-        Some(entry) => with_retry(|| EntryWithShowtime::load(&app.ctx, entry.clone())).await?,
-        None => None,
-    };
     let page = match (entry, message) {
         (Some(entry), _) => entry_page(&entry, &status.view, &mut forms),
         (None, Some(message)) => message,
@@ -203,7 +208,7 @@ async fn join_page(
 ) -> Result<WaitlistState, Problem> {
     let sale = &status.view.sale;
     let is_wheelchair = forms.values.get("wheelchair").is_some_and(|value| !value.is_empty());
-    if !sale.waitlist || status.view.state == QueueState::Closed {
+    if !(sale.waitlist || is_wheelchair) || status.view.state == QueueState::Closed {
         return Ok(if is_wheelchair { WaitlistState::NoSpaces } else { WaitlistState::Closed });
     }
     let waitlist = with_retry(|| visit.app.queue.waitlist_availability(showtime.id())).await?;
@@ -250,7 +255,7 @@ fn entry_page(found: &EntryWithShowtime, status: &ShowtimeView, forms: &mut Form
         entry: view.entry.to_string(),
         position: (!rank.awaits_draw).then(|| view.ahead.unwrap_or_default() + 1),
         quantity: view.quantity,
-        is_paused: !status.sale.waitlist,
+        is_paused: !status.sale.waitlist && !rank.is_wheelchair,
         is_skipped: rank.is_skipped,
         follows_draw: view.showtime.tour().is_some(),
     }

@@ -2,20 +2,16 @@
 
 use super::tour::{later_round, shortage_word};
 use crate::cache::Status;
-use vestibule_engine::{Chance, TicketState, TicketView};
+use vestibule_engine::{Chance, QueueState, TicketState, TicketView};
 use vestibule_web::views::{self, ChancesView, SupplyView};
 
 pub(crate) fn supply_view(status: &Status) -> SupplyView {
     let supply = &status.sale.supply;
-    let takes_wheelchair_requests = match status.tour() {
-        Some(tour) if status.view.showtime.is_round() => {
-            tour.dates.iter().any(|date| date.has_waitlist && date.supply.reserved > 0)
-        }
-        _ => status.view.sale.waitlist && supply.reserved > 0,
-    };
+    // Only a tour takes requests before its queue has opened.
+    let is_open = status.tour().is_some() || matches!(status.view.state, QueueState::Open | QueueState::Paused);
     SupplyView {
         shortage: shortage_word(supply),
-        takes_wheelchair_requests: takes_wheelchair_requests && later_round(status).is_none(),
+        takes_wheelchair_requests: is_open && supply.reserved > 0 && later_round(status).is_none(),
     }
 }
 

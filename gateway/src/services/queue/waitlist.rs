@@ -72,8 +72,8 @@ impl QueueService {
             return Err(out_of_bounds("quantity", reason));
         }
         self.require_relayed(id.group(), request.contact).await?;
-        // A sale that was created with its waitlist switched on has no settings yet.
-        if showtime.status().await?.view.sale.waitlist {
+        // A sale whose waitlist has never been switched on or off has no settings yet.
+        if request.is_wheelchair || showtime.status().await?.view.sale.waitlist {
             self.ensure_waitlist_terms(id).await?;
         }
         let WaitlistRequest { quantity, category, together, is_wheelchair, .. } = request;

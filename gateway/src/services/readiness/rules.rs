@@ -35,8 +35,6 @@ pub(super) struct DateFacts {
     pub(super) offers_transfers: bool,
     /// Whether it has a waitlist or withholds its codes.
     pub(super) needs_email: bool,
-    /// See [`Risk::NoWheelchairRequests`].
-    pub(super) lacks_wheelchair_requests: bool,
     pub(super) conflict: Option<Risk>,
     /// See [`Risk::LateCodes`].
     pub(super) code_hours_min: Option<u64>,
@@ -75,9 +73,6 @@ pub(super) fn check_date(date: &DateFacts, site: &SiteFacts) -> Vec<Risk> {
     }
     if date.needs_email && !site.sends_email {
         risks.push(Risk::NoEmail);
-    }
-    if date.lacks_wheelchair_requests {
-        risks.push(Risk::NoWheelchairRequests);
     }
     risks.extend(date.conflict.clone());
     risks.extend(date.code_hours_min.map(|hours| Risk::LateCodes { hours }));

@@ -26,7 +26,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{
     GetGroupOccupancy, GetPromoCodes, GroupId, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus,
-    Sale, SaleAudience, SettingsView, Shortage, ShowtimeId, ShowtimeSettings, Timestamp, TourId,
+    Sale, SaleAudience, SettingsView, ShowtimeId, ShowtimeSettings, Timestamp, TourId,
 };
 use vestibule_notifications::site_settings::{self, MAIL_PER_DAY, MAIL_PER_MINUTE};
 
@@ -219,10 +219,7 @@ impl ReadinessService {
         }
         let doors = event.text(ProfileOf::Event(showtime.info.event), "doorsMinutes").and_then(|it| it.parse().ok());
         let late = self.passes.find_late_mailing(status, Millis::from_secs(doors.unwrap_or(0_u64) * 60)).await?;
-        let has_queue = matches!(status.view.sale.method, Method::Draw | Method::Fifo);
-        let has_only_reserved = status.sale.supply.shortage == Some(Shortage::OnlyAccessible);
         Ok(DateFacts {
-            lacks_wheelchair_requests: has_queue && has_only_reserved && !settings.waitlist,
             has_prices: settings.prices.iter().any(|price| price.amount > 0),
             offers_transfers: !site.has_provider && self.payments.bank_transfer_deadline(showtime).await?.is_some(),
             needs_email: settings.waitlist || status.sale.pass_rules.withholds_codes,

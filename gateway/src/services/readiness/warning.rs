@@ -29,8 +29,6 @@ pub(crate) enum Risk {
         promo_code: Option<String>,
     },
     NoEmail,
-    /// The queue calls nobody for the reserved seats that are left, and there is no waitlist on which to ask for them.
-    NoWheelchairRequests,
     /// The codes should appear at least this many hours before the start.
     LateCodes {
         hours: u64,
@@ -73,7 +71,6 @@ impl Risk {
             Self::DrawOverdue { .. } => "draw_overdue",
             Self::TimetableConflict { .. } => "timetable_conflict",
             Self::NoEmail => "no_email",
-            Self::NoWheelchairRequests => "no_wheelchair_requests",
             Self::LateCodes { .. } => "late_codes",
             Self::SharedShard { .. } => "shared_shard",
             Self::AbovePaymentLimit { .. } => "above_payment_limit",
@@ -110,9 +107,6 @@ impl Risk {
                 "a phase, tier, promo code, deadline or entry day does not fit the times of the sale: correct it".to_owned()
             }
             Self::NoEmail => "the sale depends on email, and none is sent: start a relay with [mail]".to_owned(),
-            Self::NoWheelchairRequests => {
-                "only reserved wheelchair spaces are left, and nobody can ask for them: turn on the waitlist".to_owned()
-            }
             Self::LateCodes { hours } => {
                 format!("the entry codes would not all be emailed when the doors open: show them {hours} h before the start")
             }
@@ -171,7 +165,6 @@ impl Warning {
             },
             Risk::TimetableConflict { conflict, .. } => page(&field_of(conflict.slot)),
             Risk::NoEmail | Risk::AboveDailyEmailLimit { .. } => return None,
-            Risk::NoWheelchairRequests => page("/waitlist#enabled"),
             Risk::LateCodes { .. } => page("/resale#code-hours"),
             Risk::SharedShard { .. } if self.is_draft => step("limits#rush"),
             Risk::SharedShard { date: Some(date) } => page_of(date, "/sale#rush"),

@@ -127,7 +127,7 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
         );
     }
     let order = json!({"holdId": basket["holdId"], "email": "late@example.org"});
-    world.post("/orders").token(&late).key("order").json(order).send().await.expect_problem(409, "showtime_canceled");
+    world.post("/orders").token(&late).key("order").json(order).send().await.expect_problem(410, "hold_gone");
     let token = world.organizer().await;
     let reopened = world.post(&format!("/showtimes/{showtime}/queue/open")).token(&token).send().await;
     reopened.expect_problem(409, "showtime_canceled");

@@ -81,6 +81,36 @@ async fn reserved_wheelchair_spaces_are_not_counted_as_available() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn wheelchair_space_is_requested_and_offered_while_the_waitlist_is_off() {
+    let world = World::new().with_public_url(ORIGIN);
+    let mut hall = venue();
+    hall["areas"] = json!([]);
+    for seat in hall["plan"]["zones"][1]["rows"][0]["seats"].as_array_mut().unwrap() {
+        seat["x-vestibule"] = json!({"wheelchair": true});
+    }
+    let sale = json!({"method": "fifo", "opensAt": OPEN_NOW, "admission": {"maxActive": 1}});
+    let path = path_of(&world.showtime_in(hall, sale).await);
+    let waitlist = format!("{path}/waitlist");
+    join(&world, &path).await;
+    let mut bob = join(&world, &path).await;
+    assert_contains_all(&bob.page.html, &[&format!("{waitlist}?wheelchair=1")]);
+    assert!(!bob.open(&waitlist).await.contains(r#"name="quantity""#), "{}", bob.page.html);
+
+    bob.open(&format!("{waitlist}?wheelchair=1")).await;
+    bob.submit(&waitlist, &[("quantity", "1")]).await;
+    assert_contains_all(&bob.page.html, &[r#"data-waitlist="waiting""#]);
+    assert!(!bob.page.contains("notice warn"), "{}", bob.page.html);
+
+    let staff = world.organizer().await;
+    let seats = ["A-1", "A-2", "A-3", "B-1", "B-2", "B-3"].map(|seat| format!("Stalls-{seat}"));
+    world.ok(&staff, &format!("POST {path}/blocks"), json!({"seats": seats, "reason": "Stage"})).await;
+    // The offer outlasts an ordinary hold.
+    world.advance(900 * SECOND).await;
+    assert_eq!(world.ok(&staff, &format!("GET {waitlist}"), Value::Null).await["offered"], 1);
+    assert_contains_all(&bob.open(&waitlist).await.html, &[&format!("{waitlist}/leave"), "Circle"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn round_shows_only_tickets_and_entrants_before_its_draw() {
     let world = World::new().with_public_url(ORIGIN);
     let tour = Tour::with_rounds(&world, json!([{"sale": {"prequeueAt": OPEN_NOW, "opensAt": IN_AN_HOUR}}])).await;
