@@ -9,6 +9,7 @@
 mod ballots;
 mod moments;
 mod offers;
+mod ranks;
 mod room;
 mod supply;
 #[cfg(test)]

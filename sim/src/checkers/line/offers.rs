@@ -2,34 +2,12 @@
 //! satisfy. Wheelchair spaces are offered only while that round has nothing open.
 
 use super::Lines;
+use super::ranks::{Entry, Place, Ranks};
 use super::supply::{SeatStage, Tour};
 use crate::checkers::{accepted_command, entered_waitlist, joined_waitlist};
 use crate::moment::Moment;
 use crate::player::CommandResult;
-use std::collections::{BTreeMap, BTreeSet};
-use vestibule_engine::{
-    Event, JoinWaitlist, OfferId, QueueState, ShardCommand, ShowtimeId, TicketNumber, TicketState, UserId,
-};
-
-/// A ticket, with its round.
-type Place = (ShowtimeId, TicketNumber);
-
-#[derive(Default)]
-pub(super) struct Ranks {
-    /// The round from which the entries have their places.
-    round: Option<ShowtimeId>,
-    entries: BTreeMap<OfferId, Entry>,
-    /// The places that have had a purchase or an offer.
-    used: BTreeSet<Place>,
-}
-
-struct Entry {
-    request: JoinWaitlist,
-    is_wheelchair: bool,
-    email: Option<String>,
-    place: Option<Place>,
-    is_offered: bool,
-}
+use vestibule_engine::{Event, OfferId, QueueState, ShardCommand, ShowtimeId, TicketNumber, TicketState, UserId};
 
 impl Entry {
     fn waits_for_the_same(&self, offered: &Self) -> bool {

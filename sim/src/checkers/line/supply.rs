@@ -3,7 +3,7 @@
 //!
 //! In the simulator, a tour has only numbered seats, none is blocked, no hold changes, and the limit is fixed.
 
-use super::offers::Ranks;
+use super::ranks::Ranks;
 use super::{Lines, is_inside};
 use crate::checkers::inventory::accessible_seats;
 use crate::checkers::replica::Replica;
