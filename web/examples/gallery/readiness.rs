@@ -6,7 +6,7 @@ use vestibule_web::views::{
     Console, Readiness, RowReadiness, RowWarning, ShowtimeListPage, WarningDate, WarningMessage, WarningView,
 };
 
-const CODES: [&str; 13] = [
+const CODES: [&str; 12] = [
     "no_payment_method",
     "no_access_codes",
     "no_general_sale",
