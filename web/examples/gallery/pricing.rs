@@ -60,7 +60,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let pages: [(_, _, &[_]); 8] = [
         ("empty", PricingPage { types: Vec::new(), codes: Vec::new(), ..full_page() }, &[]),
         ("ticket-type", full_page(), &[]),
-        ("promo-code", full_page(), &[]),
+        ("promo-code", PricingPage { shares_uses: true, ..full_page() }, &[]),
         ("promo-ended", full_page(), &[]),
         ("new-type", editor("type", ""), &type_errors),
         ("edit-type", editor("type", "1"), &[]),
