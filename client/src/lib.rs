@@ -112,6 +112,6 @@ pub use vestibule_api::money::{MoneyBody, MoneyInput};
 pub use vestibule_api::time::Time;
 pub use vestibule_api::token::Token;
 pub use vestibule_api::words::{
-    NodeState, OrderState, PaymentStatus, QueueState, SeatState, ShowtimeState, TicketState,
+    NodeState, OrderState, PaymentStatus, QueueState, SeatState, Shortage, ShowtimeState, TicketState,
 };
 pub use vestibule_api::{bodies, endpoints};

@@ -11,7 +11,7 @@ use crate::bodies::holds::HoldBody;
 use crate::bodies::orders::OrderBody;
 use crate::bodies::queue::TicketBody;
 use crate::client::Connector;
-use crate::{Error, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, TicketState, Token, endpoints};
+use crate::{Error, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, Shortage, TicketState, Token, endpoints};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -149,6 +149,10 @@ impl<C: Connector> Buyer<'_, C> {
                 }
                 TicketState::Waiting | TicketState::Prequeue | TicketState::Closed | TicketState::Unknown => {}
                 TicketState::Done | TicketState::Left | TicketState::Expired => return Err(Outcome::Missed.into()),
+            }
+            let shortage = ticket.supply.as_ref().and_then(|supply| supply.shortage);
+            if matches!(shortage, Some(Shortage::OnlyAccessible | Shortage::CapReached)) {
+                self.rush.seat_cache().skip_remaining();
             }
             if self.rush.is_sold_out() {
                 self.leave().await?;

@@ -104,6 +104,12 @@ impl SeatCache {
         self.skip_until(seats, u64::MAX);
     }
 
+    /// Permanently skips the available seats, because the queue sells none of them.
+    pub(super) fn skip_remaining(&mut self) {
+        self.refused.extend(self.available.iter().map(|&rank| (rank, u64::MAX)));
+        self.update_empty_since();
+    }
+
     /// Whether any seat is available, excluding permanently skipped seats.
     pub(super) fn has_any_left(&self) -> bool {
         self.available.iter().any(|rank| self.refused.get(rank) != Some(&u64::MAX))

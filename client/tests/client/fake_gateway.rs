@@ -81,6 +81,8 @@ pub(crate) struct Settings {
     /// Fails one in this many requests, with a truncated response or with a 503 before or after execution. 0 disables
     /// these failures.
     pub fail_every: u64,
+    /// Why the queue has nothing open, as its tickets report.
+    pub shortage: Option<&'static str>,
 }
 
 impl Default for Settings {
@@ -96,6 +98,7 @@ impl Default for Settings {
             claim_ttl: Duration::from_secs(600),
             idle_timeout: Duration::from_secs(600),
             fail_every: 0,
+            shortage: None,
         }
     }
 }
@@ -485,7 +488,9 @@ impl GatewayState {
         let ahead = place.saturating_sub(self.cursor);
         // As with the real gateway, buyers far back in a long queue poll less often.
         let poll_after = 0.3 + (ahead / 500) as f64 * 2.0;
+        let supply = |shortage| json!({"open": 0, "held": 0, "promised": 0, "reserved": 0, "shortage": shortage});
         let ticket = json!({
+            "supply": self.settings.shortage.map(supply),
             "ticketId": format!("ticket_{ticket}"), "showtimeId": "showtime_1", "number": number, "state": state,
             "place": place, "ahead": ahead, "etaSeconds": 1, "claimBy": claim_by,
             "pollAfterSeconds": poll_after, "ticketToken": format!("line_{ticket}")

@@ -63,6 +63,15 @@ async fn correct_server_passes_all_checks() {
     assert_eq!(gateway.requests()["POST showtimes queue entries"], 400);
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn buyers_leave_a_queue_that_will_not_sell_the_remaining_seats() {
+    for shortage in ["onlyAccessible", "capReached"] {
+        let settings = Settings { active_max: 0, shortage: Some(shortage), ..Settings::default() };
+        let report = rush(&FakeGateway::start(settings).await, options(10)).await;
+        assert_eq!(report.outcomes.get(&Outcome::SoldOut), Some(&10), "{shortage}: {report}");
+    }
+}
+
 /// Runs a load test with many dropouts, against a server whose queue skips inactive buyers.
 async fn rush_with_dropouts(fault: Fault) -> RushReport {
     let claim_ttl = Duration::from_secs(1);
