@@ -171,6 +171,7 @@ fn basket_bar_leaves_the_legend_visible_on_a_phone() {
         let wait_until_clear = || eventually("the legend is visible", || (window.run(is_clear) == true).then_some(()));
         window.open(&sale_url(&cluster, &showtime));
         window.wait_for(".map canvas[width]");
+        assert!(window.wait_for(".legend").to_lowercase().contains("not on sale"));
         wait_until_clear();
         window.click("[data-find]");
         window.wait_for(HOLD_TIMER);

@@ -117,6 +117,7 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
         );
     }
     assert!(ann.open(&tickets).await.contains("We’ve refunded €150") && !ann.page.contains("class=\"qr\""));
+    assert!(ann.page.contains("See what else is on") && !ann.page.contains("See other dates"));
     assert!(ann.open("/").await.contains("Cancelled") && !ann.page.contains("from €"));
     assert!(office.open("/organiser").await.contains("Cancelled"));
     for part in ["", "/sale", "/seats", "/guests", "/report", "/figures"] {
