@@ -75,7 +75,10 @@ impl QueueStatusBody {
         details_version: u32,
         terms_version: u32,
     ) -> Self {
-        let availability = view.availability.iter().enumerate().map(|(index, counts)| AvailabilityBody {
+        // The engine sums up the dates of a round in one unnamed category, which nobody can buy.
+        let categories = view.availability.iter().enumerate();
+        let categories = categories.filter(|(_, counts)| !(view.showtime.is_round() && counts.name.is_empty()));
+        let availability = categories.map(|(index, counts)| AvailabilityBody {
             category: counts.name.clone(),
             available: counts.available,
             reserved: sale.reserved.get(index).copied().unwrap_or(0),

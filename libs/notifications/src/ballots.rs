@@ -9,7 +9,8 @@ use crate::email_template::{EmailTemplate, fill};
 use crate::error::ComposeError;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BallotEntry, BallotNews, EntrantGroup, News, ShowtimeId, TicketState, Timestamp, deadline_after_invitation,
+    BallotEntry, BallotNews, EntrantGroup, News, QueueState, RoundStatus, ShowtimeId, TicketState, Timestamp,
+    deadline_after_invitation,
 };
 use vestibule_web::views::{EmailButton, EmailView, Moment};
 
@@ -60,6 +61,24 @@ impl Entrant {
         match at {
             Some(at) => words.say("email-ballot-draw-at", &[("when", &words.zoned_date(&self.booking.local_time(at)))]),
             None => words.word("email-ballot-draw-undated"),
+        }
+    }
+
+    fn next_round_sentence(&self, round: &RoundStatus) -> String {
+        let words = self.booking.words();
+        let name = match round.name.as_str() {
+            "" => words.word("email-ballot-next-unnamed"),
+            name => words.say("email-ballot-next-named", &[("name", name)]),
+        };
+        match round.opens_at {
+            _ if matches!(round.state, QueueState::Open | QueueState::Paused) => {
+                words.say("email-ballot-next-open", &[("round", &name)])
+            }
+            Some(at) => {
+                let id = if round.ballot.is_some() { "email-ballot-next-draw" } else { "email-ballot-next-opens" };
+                words.say(id, &[("round", &name), ("when", &words.zoned_date(&self.booking.local_time(at)))])
+            }
+            None => words.say("email-ballot-next-undated", &[("round", &name)]),
         }
     }
 
@@ -144,7 +163,7 @@ impl Composer {
         entrant.email(&view).map(Some)
     }
 
-    /// Tells an entrant that the ballot is over, unless they have withdrawn.
+    /// Tells an entrant that the ballot is over and which round follows, unless they have withdrawn.
     pub async fn ballot_end(&self, entry: &BallotEntry) -> Result<Option<Email>, ComposeError> {
         if !EntrantGroup::Everybody.contains(entry) {
             return Ok(None);
@@ -159,7 +178,13 @@ impl Composer {
             _ if EntrantGroup::Waiting.contains(entry) => words.word("email-ballot-not-invited"),
             _ => words.word("email-ballot-turn-over"),
         };
-        let view = entrant.view("over", vec![said]);
+        let mut view = entrant.view("over", vec![said]);
+        if entry.has_dates
+            && let Some(next) = self.reader().round_after(entry.ticket.queue.showtime()).await?
+        {
+            let link = self.url(&format!("/showtimes/{}", next.round));
+            view.paragraphs.push(vec![entrant.next_round_sentence(&next), link]);
+        }
         entrant.email(&view).map(Some)
     }
 

@@ -9,11 +9,12 @@ use crate::passes::{PassKeys, stored_pass_keys};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::seams::{Clock, IdSource};
-use vestibule_cluster::{CallError, ClusterCalls};
+use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
     EventId, GetEvent, GetMessages, GetOrganisation, GetOrganisations, GetPicture, GetPricingDetails, GetProfiles,
     GetSchedule, GetSeatMap, GetSettings, GetShowtime, GetShowtimeRecord, GetTerms, GetTour, GroupId, InGroup,
-    OrganisationId, Picture, Profile, ProfileOf, SeatIndex, SeatMap, ShowtimeId, ShowtimeSchedule, ShowtimeTerms,
+    OrganisationId, Picture, Profile, ProfileOf, QueueState, RoundStatus, SeatIndex, SeatMap, ShowtimeId,
+    ShowtimeSchedule, ShowtimeTerms,
 };
 
 /// The cache TTL: the longest delay before a change becomes visible.
@@ -34,6 +35,7 @@ pub struct CachedReader {
     essential: Cache<(ShowtimeId, u32), bool>,
     organisations: Cache<OrganisationId, Arc<OrganisationSettings>>,
     showtimes: Cache<ShowtimeId, Arc<ShowtimeInfo>>,
+    live_rounds: Cache<ShowtimeId, Option<RoundStatus>>,
     messages: Cache<(ShowtimeId, u32), Arc<EmailTemplate>>,
     keys: Cache<(), Arc<(PassKeys, LinkKey)>>,
     pictures: Cache<(OrganisationId, EventId, String), Option<Arc<Picture>>>,
@@ -84,6 +86,7 @@ impl CachedReader {
             seat_maps,
             organisations,
             showtimes,
+            live_rounds: Cache::new(64, AGE_MAX),
             messages: Cache::new(64, LONG_TTL),
             corrections: Cache::new(1_024, AGE_MAX),
             essential: Cache::new(1_024, LONG_TTL),
@@ -173,6 +176,17 @@ impl CachedReader {
         let mut dates = listing.dates.iter().filter(|date| date.state == vestibule_engine::ShowtimeState::Active);
         let first = dates.next().or(listing.dates.first()).ok_or_else(|| missing("a date of the tour"))?;
         Ok((first.showtime, dates.next().is_some()))
+    }
+
+    /// The round that is open or opens next in the tour of the round `ended`.
+    pub(crate) async fn round_after(&self, ended: ShowtimeId) -> Result<Option<RoundStatus>, CallError> {
+        let read = async {
+            let status = self.cluster.public_status(ended, self.clock.now(), Consistency::Linearizable).await?;
+            let Some(tour) = status.and_then(|(status, _)| status.sale.tour) else { return Ok(None) };
+            let current = tour.rounds.iter().find(|it| it.round == tour.current_round);
+            Ok(current.filter(|it| it.round != ended && it.state != QueueState::Closed).cloned())
+        };
+        self.live_rounds.get(ended, Box::pin(read)).await
     }
 
     pub(crate) async fn showtime_info(&self, id: ShowtimeId) -> Result<Arc<ShowtimeInfo>, CallError> {

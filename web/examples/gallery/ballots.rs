@@ -4,7 +4,8 @@ use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::views::{
     BallotPage, BallotState, BallotStats, Chance, ChancesView, Checkout, Console, EventPage, Forms, LateMailing,
-    Message, Order, OrderState, PassTerm, PassTermsView, Planner, PlannerFieldError, ResalePage, SaleSchedule, Show,
+    Message, Order, OrderState, PassTerm, PassTermsView, Planner, PlannerFieldError, ResalePage, SaleSchedule,
+    SaleState, Show,
 };
 
 const STATES: [(&str, BallotState); 13] = [
@@ -86,6 +87,8 @@ fn add_ballots(samples: &mut Vec<Sample>) {
     for (base, name) in [("tour-dashboard", "ballot-dashboard"), ("tour-superseded", "ballot-dashboard-ended")] {
         copy_sample(samples, base, name).view::<Console>().ballot = Some(figures.clone());
     }
+    copy_sample(samples, "ballot-dashboard", "ballot-dashboard-paused").view::<Console>().figures.state =
+        SaleState::Paused;
     let values = [("to", "waiting"), ("subject", "A new date"), ("text", "Hello {name}")];
     for (name, wrong, done) in [
         ("sent", &[][..], Some("message")),

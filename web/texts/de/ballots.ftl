@@ -31,6 +31,12 @@ email-ballot-no-dates = Kein anderer Termin ist im Verkauf.
 email-ballot-all-cancelled = Alle Termine wurden abgesagt. Es gibt daher keine Tickets zu kaufen.
 email-ballot-still-invited = Ihre Einladung gilt weiterhin.
 email-ballot-turn-over = Bereits gekaufte Tickets bleiben gültig.
+email-ballot-next-named = Die Verkaufsrunde „{ $name }“
+email-ballot-next-unnamed = Die nächste Verkaufsrunde
+email-ballot-next-open = { $round } hat bereits begonnen:
+email-ballot-next-opens = { $round } beginnt am { $when }:
+email-ballot-next-draw = { $round } ist eine weitere Verlosung. Teilnahmeschluss ist am { $when }:
+email-ballot-next-undated = { $round } folgt, ihr Beginn steht aber noch nicht fest:
 email-ballot-not-invited = Leider konnten wir Ihnen diesmal keine Tickets anbieten.
 ## Kundschaft
 
@@ -101,6 +107,10 @@ ballot-unsent = { $count ->
 }
 ballot-uninvited-yet = Noch nicht eingeladen
 ballot-uninvited = Nicht eingeladen
+ballot-inviting = Ausgelost
+ballot-controls = Einladungen
+ballot-pause = Einladungen pausieren
+ballot-resume = Einladungen fortsetzen
 ballot-write = E-Mail an die Teilnehmenden
 ballot-write-to = Empfänger
 ballot-write-everybody = Alle Teilnehmenden
@@ -133,4 +143,6 @@ form-error-ballot-hours = Geben Sie 1 bis 168 Stunden ein.
 form-error-ballot-ends = Wählen Sie eine Zeit nach der Ziehung.
 plan-ballot = Tickets verlosen
 plan-ballot-hint = Man nimmt ab sofort bis zum Verkaufsstart mit bestätigter E-Mail-Adresse teil. Wer in der öffentlichen Ziehung gewinnt, bekommt eine E-Mail und hat 48 Stunden, um insgesamt bis zu { $max } zu kaufen. Die Zeiten ändern Sie unter „Runden und Limit“.
+plan-ballot-enter = Die Teilnahme an der Verlosung ist sofort möglich.
+plan-ballot-draw = Die Ziehung findet zum Verkaufsstart statt. Wer gewinnt, wird per E-Mail eingeladen und hat 48 Stunden Zeit für den Kauf.
 plan-ballot-wrong = Eine Verlosung braucht einen Verkaufsstart in der Zukunft und kann nicht mit einem Vorverkauf beginnen. Weitere Runden können Sie nach dem Veröffentlichen hinzufügen.

@@ -101,7 +101,7 @@ round-shortfall = { $count ->
     [one] Für die Gewinner der Verlosung könnte ein Platz fehlen.
    *[other] Für die Gewinner der Verlosung könnten { $count } Plätze fehlen.
 }
-round-shortfall-next = Für ihre Einladungen wurden Plätze freigehalten, doch einige sind nicht mehr im Verkauf, etwa weil sie an der Kasse verkauft oder gesperrt wurden. Geben Sie gesperrte Plätze frei oder ergänzen Sie einen Termin, damit alle Gewinner Tickets finden.
+round-shortfall-next = Es sind weniger Plätze im Verkauf, als ihre Einladungen erfordern. Mögliche Gründe sind eine Absage, das Verkaufsende eines Termins, eine gesenkte Höchstmenge, Verkäufe an der Kasse oder gesperrte Plätze. Erhöhen Sie gegebenenfalls die Höchstmenge der Verlosung, geben Sie gesperrte Plätze frei oder ergänzen Sie einen Termin, damit alle Gewinner Tickets finden.
 round-clash = „{ $name }“ beginnt zur selben Zeit. Wählen Sie eine andere Zeit, denn eine Runde endet mit dem Beginn der nächsten.
 round-too-late = Die Runde würde erst nach dem Beginn des letzten Termins starten. Wählen Sie eine frühere Zeit, oder ergänzen Sie zuerst den späteren Termin.
 round-after-dates = Diese Runde beginnt nach dem letzten Termin im Verkauf und hat deshalb nichts zu verkaufen. Ändern Sie die Zeit, oder ergänzen Sie einen Termin.

@@ -14,9 +14,9 @@ waitlist-privacy = Wir nutzen Ihre Angaben nur für diese Warteliste und lösche
 waitlist-no-contact = Wir können Sie nicht benachrichtigen. Bitte sehen Sie regelmäßig auf dieser Seite nach, ob ein Angebot vorliegt.
 waitlist-accessible = Für Rollstuhlplätze wenden Sie sich bitte an den Veranstalter.
 waitlist-wheelchair-link = Rollstuhlplatz anfragen
-waitlist-wheelchair-lead = Bleiben Sie in der Warteschlange: Wenn Sie an der Reihe sind, können Sie einen Rollstuhlplatz kaufen. Sobald die anderen Tickets vergeben sind, bieten wir die übrigen Rollstuhlplätze denen an, die einen angefragt haben, und reservieren sie bis zu { $span }.
+waitlist-wheelchair-lead = Behalten Sie Ihren Platz: Wenn Sie an der Reihe sind, können Sie einen Rollstuhlplatz kaufen. Sobald die anderen Tickets vergeben sind, bieten wir die übrigen Rollstuhlplätze denen an, die einen angefragt haben, und reservieren sie bis zu { $span }.
 waitlist-wheelchair-privacy = Bitte fragen Sie nur an, wenn Sie oder jemand in Ihrer Begleitung den Platz braucht. Wir verlangen keinen Nachweis und löschen die Anfrage mit Ihrem Eintrag.
-waitlist-wheelchair-turn = Behalten Sie Ihren Platz in der Warteschlange: Rollstuhlplätze bieten wir erst an, wenn die anderen Tickets vergeben sind.
+waitlist-wheelchair-turn = Behalten Sie Ihren Platz: Rollstuhlplätze bieten wir erst an, wenn die anderen Tickets vergeben sind.
 waitlist-companions = Begleitpersonen
 waitlist-request-wheelchair = { $count ->
     [one] { $count } Rollstuhlplatz
@@ -24,7 +24,7 @@ waitlist-request-wheelchair = { $count ->
 }
 waitlist-dates-lead = Wählen Sie einen Termin. Sie können für jeden eine Anfrage stellen.
 waitlist-follows-draw = Die Liste folgt den Plätzen der letzten Verkaufsrunde. Ein früher Eintrag bringt also keinen Vorteil, und Ihre Position kann sich ändern. Wer keinen ungenutzten Platz hat, steht am Ende.
-waitlist-awaits-draw = Sie erhalten Ihre Position, wenn die letzte Verkaufsrunde beginnt.
+waitlist-awaits-draw = Sie erhalten Ihre Position, sobald die Reihenfolge der letzten Verkaufsrunde feststeht.
 waitlist-skipped = Sie haben ein anderes Angebot, einen Warenkorb oder eine unbezahlte Bestellung. Ihre Position bleibt erhalten, aber bis das geklärt ist, erhalten Sie hier kein Angebot.
 waitlist-needs_place-head = Bitte stellen Sie sich zuerst an
 waitlist-needs_place-lead = Um einen Rollstuhlplatz anzufragen, brauchen Sie einen Platz in der Warteschlange oder in der Verlosung. Bei mehreren Verkaufsrunden zählt die letzte.

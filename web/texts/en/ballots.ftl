@@ -31,6 +31,12 @@ email-ballot-no-dates = No other date is on sale.
 email-ballot-all-cancelled = All dates have been cancelled, so there are no tickets to buy.
 email-ballot-still-invited = Your invitation is still valid.
 email-ballot-turn-over = Any tickets that you bought remain valid.
+email-ballot-next-named = The sale round “{ $name }”
+email-ballot-next-unnamed = The next sale round
+email-ballot-next-open = { $round } is open now:
+email-ballot-next-opens = { $round } opens on { $when }:
+email-ballot-next-draw = { $round } is another ballot. Entries close on { $when }:
+email-ballot-next-undated = { $round } follows, but its time hasn’t been set yet:
 email-ballot-not-invited = We’re sorry, we couldn’t offer you tickets this time.
 ## Buyers
 
@@ -101,6 +107,10 @@ ballot-unsent = { $count ->
 }
 ballot-uninvited-yet = Not invited yet
 ballot-uninvited = Not invited
+ballot-inviting = Ballot drawn
+ballot-controls = Invitations
+ballot-pause = Pause invitations
+ballot-resume = Resume invitations
 ballot-write = Email the entrants
 ballot-write-to = Recipients
 ballot-write-everybody = All entrants
@@ -133,4 +143,6 @@ form-error-ballot-hours = Enter 1 to 168 hours.
 form-error-ballot-ends = Choose a time after the draw.
 plan-ballot = Sell by ballot
 plan-ballot-hint = People enter from now until the opening time, with a verified email. After a public random draw, winners get an email and 48 hours to buy up to { $max } in total. You can change the times under “Rounds and limit”.
+plan-ballot-enter = People can enter the ballot straight away.
+plan-ballot-draw = The draw takes place at the opening time. Winners are invited by email, and have 48 hours to buy.
 plan-ballot-wrong = A ballot needs an opening time in the future, and can’t start with a presale. You can add other rounds after publishing.

@@ -101,7 +101,7 @@ round-shortfall = { $count ->
     [one] Ballot winners may be short of one seat.
    *[other] Ballot winners may be short of { $count } seats.
 }
-round-shortfall-next = Seats were kept for their invitations, but some are no longer on sale, for example because they were sold at the box office or put on hold. Release held seats or add a date, so that every winner finds tickets.
+round-shortfall-next = Fewer seats are on sale than their invitations need. This can follow a cancelled date, a date’s sale ending, a lower cap, box office sales or holds. Raise the ballot’s cap if it has one, release held seats or add a date, so that every winner finds tickets.
 round-clash = “{ $name }” opens at the same time. Choose another time, because a round ends when the next one opens.
 round-too-late = The round would open after the last date has started. Choose an earlier time, or add the later date first.
 round-after-dates = This round opens after the last date that is on sale, so it will have nothing to sell. Change its time, or add a date.

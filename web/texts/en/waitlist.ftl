@@ -14,9 +14,9 @@ waitlist-privacy = We’ll only use your details for this waiting list, and will
 waitlist-no-contact = We can’t notify you, so please check this page regularly for an offer.
 waitlist-accessible = For wheelchair spaces, please contact the organiser.
 waitlist-wheelchair-link = Request a wheelchair space
-waitlist-wheelchair-lead = Stay in the queue: you can buy a wheelchair space in your turn. Once the other tickets are gone, we offer the remaining spaces to those who have requested one, and hold each for up to { $span }.
+waitlist-wheelchair-lead = Keep your place: you can buy a wheelchair space in your turn. Once the other tickets are gone, we offer the remaining spaces to those who have requested one, and hold each for up to { $span }.
 waitlist-wheelchair-privacy = Please request a space only if you or somebody with you needs it. We ask for no proof, and delete the request with your entry.
-waitlist-wheelchair-turn = Keep your place in the queue: we offer wheelchair spaces only once the other tickets are gone.
+waitlist-wheelchair-turn = Keep your place: we offer wheelchair spaces only once the other tickets are gone.
 waitlist-companions = Companions
 waitlist-request-wheelchair = { $count ->
     [one] { $count } wheelchair space
@@ -24,7 +24,7 @@ waitlist-request-wheelchair = { $count ->
 }
 waitlist-dates-lead = Choose a date. You can make one request for each.
 waitlist-follows-draw = The list follows the places in the last sale round, so joining early gives no advantage, and your position can change. People without an unused place come last.
-waitlist-awaits-draw = You’ll get your position when the last sale round opens.
+waitlist-awaits-draw = You’ll get your position once the order of the last sale round is decided.
 waitlist-skipped = You have another offer, a basket or an unpaid order. You keep your position, but get no offer here until that is settled.
 waitlist-needs_place-head = Join the queue first
 waitlist-needs_place-lead = To request a wheelchair space, you need a place in the queue or the ballot. If the sale has several rounds, join the last one.

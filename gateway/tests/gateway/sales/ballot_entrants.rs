@@ -137,6 +137,45 @@ async fn announcement_reaches_the_ballot_and_not_the_general_sale() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn end_of_a_ballot_names_the_next_round() {
+    let fixture = RelayFixture::open().await;
+    let (tour, _) = with_entrants(&fixture, &fixture.world).await;
+    let general = json!({"name": "General sale", "sale": {"opensAt": "2026-11-27T10:00:00Z"}});
+    let general = text(&tour.staff(&format!("POST /tours/{}/rounds", tour.id), general).await["roundId"]);
+    draw(&fixture).await;
+    tour.staff(&format!("POST {}/queue/close", round_path(&tour)), Value::Null).await;
+    for email in fixture.expect_emails::<3>().await {
+        assert_contains_all(
+            &email.text,
+            &["General sale", "opens on Fri 27 November", &format!("/showtimes/{general}")],
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn dashboard_of_a_ballot_speaks_of_invitations() {
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world.another_gateway().with_public_url(ORIGIN);
+    let (tour, _) = with_entrants(&fixture, world).await;
+    draw(&fixture).await;
+    world.advance(2 * SECOND).await;
+    let mut staff = signed_in(world, ORGANISATION).await;
+    let dashboard = staff.open(&format!("/organiser{}", round_path(&tour))).await;
+    assert!(dashboard.contains("Pause invitations") && !dashboard.contains("Pause queue"));
+    assert!(!dashboard.contains("people waiting"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn round_with_several_dates_has_no_price_band() {
+    let world = World::new();
+    let tour = Tour::open(&world).await;
+    let round = tour.status(&tour.rounds[0]).await;
+    assert_eq!(round["availability"], json!([]));
+    assert!(round["supply"]["open"].as_u64().unwrap() > 0);
+    assert_ne!(tour.status(&tour.dates[0]).await["availability"], json!([]));
+}
+
+#[tokio::test(start_paused = true)]
 async fn ballot_from_the_api_ends_with_its_last_date_and_follows_a_postponement() {
     let fixture = RelayFixture::open().await;
     let (tour, _) = with_entrants(&fixture, &fixture.world).await;
@@ -280,6 +319,7 @@ async fn review_warns_of_a_draw_that_could_not_take_place_and_offers_another() {
     let world = World::new().with_public_url(ORIGIN);
     let (mut staff, publish) = review(&world, json!(["2026-12-20T19:30:00Z"])).await;
     assert!(staff.page.contains("draw couldn’t take place"));
+    assert!(staff.page.contains("People can enter the ballot straight away"));
     staff.submit(&publish, &[("ballot", "1"), ("private-draw", "1")]).await.expect(200, "console");
     let round = text(&linked_tour(&world, &staff).await["rounds"][0]["roundId"]);
     let sale = world.ok(&world.organizer().await, &format!("GET /showtimes/{round}/sale"), Value::Null).await;
