@@ -70,7 +70,11 @@ impl PageCache {
     pub(crate) fn render(&self, mut view: Box<dyn PageView>, mut frame: Frame) -> Result<PageBody, RenderError> {
         let is_shared = match as_queue(&*view) {
             // Other pages show what their query string asks for. A queue page only repeats it in its links.
-            Some(queue) => queue.hints.waitlist_position.is_none() && query_of(&frame).is_none_or(is_form_encoded),
+            Some(queue) => {
+                queue.offer.is_none()
+                    && queue.hints.waitlist_position.is_none()
+                    && query_of(&frame).is_none_or(is_form_encoded)
+            }
             None => view.is_public() && query_of(&frame).is_none(),
         };
         if !is_shared || has_personal_notice(&frame) {

@@ -54,8 +54,18 @@ function isAhead(round) {
   return round.state === "scheduled" || round.state === "prequeue";
 }
 
-/** @param {HTMLElement} row @param {TourDate} date @param {DocumentFragment} parts @param {boolean} areWaitlistsOpen */
-function showDate(row, date, parts, areWaitlistsOpen) {
+/** The rounds that have not closed, in order, with the index of the page's round and the round that follows it. @param {Status} status */
+function liveRounds({ showtimeId, tour }) {
+  const opening = (/** @type {Round} */ round) => (round.opensAt ? Date.parse(round.opensAt) : Number.MAX_SAFE_INTEGER);
+  const rounds = tour.rounds.filter((round) => round.state !== "closed");
+  rounds.sort((a, b) => Number(isAhead(a)) - Number(isAhead(b)) || opening(a) - opening(b));
+  const isRound = tour.rounds.some((round) => round.roundId === showtimeId);
+  const shown = rounds.findIndex((round) => round.roundId === (isRound ? showtimeId : tour.currentRoundId));
+  return { rounds, isRound, shown, later: rounds.slice(shown + 1).find(isAhead) };
+}
+
+/** @param {HTMLElement} row @param {TourDate} date @param {DocumentFragment} parts @param {{areWaitlistsOpen: boolean, hasLaterRound: boolean}} sale */
+function showDate(row, date, parts, { areWaitlistsOpen, hasLaterRound }) {
   /** @param {string} name @param {Record<string, string>} [values] */
   const part = (name, values = {}) => fill(one(`[data-part="${name}"]`, parts)?.textContent ?? "", values);
   /** @param {string} name @param {string} text */
@@ -69,7 +79,8 @@ function showDate(row, date, parts, areWaitlistsOpen) {
   show("where", [date.venue, date.city].filter(Boolean).join(", "));
   const [low, high] = [date.minPrice, date.maxPrice].map((price) => (price ? money(price.amount, price.currency) : ""));
   show("prices", low === high ? low : part("range", { low, high }));
-  show("left", part(date.shortage ?? "left", { count: number(date.available) }));
+  const shortage = date.shortage === "capReached" && !hasLaterRound ? "soldOut" : date.shortage;
+  show("left", part(shortage ?? "left", { count: number(date.available) }));
   one("[data-cell=waitlist]", row)?.toggleAttribute("hidden", !(isSoldOut(date) && date.waitlist && areWaitlistsOpen));
   const box = row.querySelector("input");
   if (box) box.checked = Boolean(ticked?.has(date.showtimeId));
@@ -120,18 +131,14 @@ function showRound(row, round, parts, timeZone) {
 }
 
 /** @param {Status} status */
-function showRounds({ showtimeId, tour, supply }) {
+function showRounds(status) {
+  const { tour, supply } = status;
   const card = one("[data-rounds]");
   const list = card?.querySelector("ul");
   const parts = card?.querySelector("template")?.content;
   if (!card || !list || !parts) return;
-  const opening = (/** @type {Round} */ round) => (round.opensAt ? Date.parse(round.opensAt) : Number.MAX_SAFE_INTEGER);
-  const rounds = tour.rounds.filter((round) => round.state !== "closed");
-  rounds.sort((a, b) => Number(isAhead(a)) - Number(isAhead(b)) || opening(a) - opening(b));
+  const { rounds, isRound, shown, later } = liveRounds(status);
   const timeZone = tour.dates[0]?.timeZone ?? "UTC";
-  const isRound = tour.rounds.some((round) => round.roundId === showtimeId);
-  const shown = rounds.findIndex((round) => round.roundId === (isRound ? showtimeId : tour.currentRoundId));
-  const later = rounds.slice(shown + 1).find(isAhead);
   for (const line of all("main [data-later-round]")) {
     line.hidden = !later;
     if (!later) continue;
@@ -159,10 +166,13 @@ export function showTour(status) {
   latest = status;
   ticked ??= loadTicks(tour.tourId);
   const areWaitlistsOpen = !tour.rounds.some(isAhead);
+  const hasLaterRound = Boolean(liveRounds(status).later);
+  for (const words of all("[data-before-round]")) words.hidden = !hasLaterRound;
+  for (const words of all("[data-in-last-round]")) words.hidden = hasLaterRound;
   const hasOneVenue = new Set(tour.dates.map((date) => date.venue)).size === 1;
   const rows = tour.dates.map((date) => {
     const row = one(`[data-date="${date.showtimeId}"]`, list) ?? newRow("date", date.showtimeId, parts);
-    showDate(row, date, parts, areWaitlistsOpen);
+    showDate(row, date, parts, { areWaitlistsOpen, hasLaterRound });
     one("[data-cell=venue]", row)?.toggleAttribute("hidden", hasOneVenue);
     return row;
   });

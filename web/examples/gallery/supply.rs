@@ -1,8 +1,10 @@
 //! Samples of a waiting buyer's chances, and of each reason why no tickets are available.
 
-use super::Sample;
 use super::sample::add_variant;
-use vestibule_web::views::{Chance, ChancesView, ChooseDate, EventPage, QueuePage, ShowtimeState, SupplyView};
+use super::{OPENING, Sample, moment};
+use vestibule_web::views::{
+    BuyerStatus, BuyerStatusKind, Chance, ChancesView, ChooseDate, EventPage, QueuePage, ShowtimeState, SupplyView,
+};
 
 const SHORTAGES: [&str; 6] = ["noDates", "promised", "inBaskets", "capReached", "onlyAccessible", "soldOut"];
 
@@ -18,6 +20,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         sample.frame.channels.mail = true;
         sample.view::<QueuePage>().chances = Some(ChancesView { chance, tickets: 17_040 });
     }
+    add_variant(samples, "tour-waiting", "offered").view::<QueuePage>().offer = Some(BuyerStatus {
+        kind: BuyerStatusKind::Offered { until: moment(OPENING) },
+        href: "/showtimes/showtime_42?pay=1".to_owned(),
+    });
     for shortage in SHORTAGES {
         let supply = SupplyView { shortage: Some(shortage), takes_wheelchair_requests: shortage == "onlyAccessible" };
         add_variant(samples, "tour-waiting", &shortage.to_lowercase()).view::<QueuePage>().supply = Some(supply);

@@ -4,7 +4,7 @@ use super::sample::{AnyPage, add_variant};
 use super::{OPENING, Sample, moment, prices, show};
 use vestibule_web::views::{
     AddressRecord, CategoryDemand, Checkout, EventPage, Forms, Notice, QueuePage, Seats, ShowtimeState, Topic,
-    WaitlistDate, WaitlistOffer, WaitlistPage, WaitlistSettingsPage, WaitlistState,
+    TourRound, WaitlistDate, WaitlistOffer, WaitlistPage, WaitlistSettingsPage, WaitlistState,
 };
 
 const ENTRY: &str = "offer_0008000000006";
@@ -106,9 +106,12 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     add(samples, "waiting", waiting(false), entry.clone(), true);
     entry.wrong.insert("entry".to_owned(), "exists");
     add(samples, "waiting-paused", waiting(true), entry, true);
+    let last_round =
+        TourRound { round: "showtime_32".to_owned(), opens_at: Some(moment(OPENING)), ..TourRound::default() };
     for (name, page) in [
         ("dates", WaitlistState::Dates { dates: vec![date] }),
-        ("needs-place", WaitlistState::NeedsPlace),
+        ("needs-place", WaitlistState::NeedsPlace { last_round: None }),
+        ("needs-round", WaitlistState::NeedsPlace { last_round: Some(last_round) }),
         ("no-spaces", WaitlistState::NoSpaces),
         ("not-yet", WaitlistState::NotYet),
         ("after-rounds", WaitlistState::AfterRounds),

@@ -1,7 +1,8 @@
 //! The queue page, from before the sale to its end.
 
 use super::{
-    AutoRefresh, ChancesView, Frame, LiveTerms, Moment, PageView, Place, PriceGroup, SaleHintsView, Show, SupplyView,
+    AutoRefresh, BuyerStatus, ChancesView, Frame, LiveTerms, Moment, PageView, Place, PriceGroup, SaleHintsView, Show,
+    SupplyView,
 };
 use serde::Serialize;
 
@@ -16,6 +17,8 @@ pub struct QueuePage {
     /// A room has none.
     pub supply: Option<SupplyView>,
     pub chances: Option<ChancesView>,
+    /// The visitor's waitlist offer on one of a tour's dates, which is shown in place of the chances.
+    pub offer: Option<BuyerStatus>,
     /// The organiser's message to everyone in the queue.
     pub message: Option<Message>,
     /// The link that opens this queue ticket on another device.

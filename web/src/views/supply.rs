@@ -13,7 +13,7 @@ pub struct SupplyView {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct ChancesView {
     pub chance: Chance,
-    /// The tickets that are available now.
+    /// The tickets that are available now. If 0, the page shows no count.
     pub tickets: u64,
 }
 

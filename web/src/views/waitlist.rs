@@ -1,6 +1,6 @@
 //! The waitlist pages, for buyers and organisers.
 
-use super::{Forms, Moment, PageView, PriceGroup, Show};
+use super::{Forms, Moment, PageView, PriceGroup, Show, TourRound};
 use serde::Serialize;
 
 /// The organiser's page, with the fields `enabled`, `offer-seconds` and `open-early`.
@@ -109,7 +109,10 @@ pub enum WaitlistState {
     /// The dates for which a tour's buyers can request a wheelchair space.
     Dates { dates: Vec<WaitlistDate> },
     /// Only buyers with a place in the queue can request a wheelchair space.
-    NeedsPlace,
+    NeedsPlace {
+        /// The round of a tour in which they need it.
+        last_round: Option<TourRound>,
+    },
     /// No wheelchair space can be requested.
     NoSpaces,
     /// The waitlist opens later.

@@ -1,5 +1,6 @@
 //! The queue (waiting room) page of a showtime, in all its states.
 
+use super::buyer_status::status_view;
 use super::sale_hints::SaleHints;
 use crate::cache::{Queue, Status};
 use crate::http::extract::Query;
@@ -11,7 +12,7 @@ use crate::pages::shared::showtime_context::{QueueContext, path_of};
 use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{AppState, is_in_queue};
+use crate::services::{AppState, BuyerStage, is_in_queue};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -21,7 +22,8 @@ use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
 use vestibule_engine::{Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketState, TicketView, Timestamp};
 use vestibule_web::views::{
-    Delay, LastPosition, LiveQueue, Lots, Message, OtherShowtime, Place, PriceGroup, QueuePage, QueueViewState, Show,
+    BuyerStatus, Delay, LastPosition, LiveQueue, Lots, Message, OtherShowtime, Place, PriceGroup, QueuePage,
+    QueueViewState, Show,
 };
 
 /// How often a page reloads while only the organiser can change something.
@@ -91,6 +93,12 @@ pub(super) async fn view(
     let place = ticket.and_then(|ticket| ticket.place);
     let joining_at = ticket.is_none().then_some(context.now);
     let is_room = context.queue.room().is_some();
+    let offer = match caller {
+        Some(caller) if context.queue.id().is_round() && context.current_hold().is_some() => {
+            Box::pin(offer_on_a_date(app, context, caller)).await
+        }
+        _ => None,
+    };
     let view = QueuePage {
         show: context.show.clone(),
         status: state,
@@ -112,7 +120,8 @@ pub(super) async fn view(
         delay: if place.is_some() { delay(&context.status) } else { None },
         hold_seconds: if status.showtime.is_round() { 0 } else { status.sale.hold_ttl.0 / 1_000 },
         is_only_date: is_only_date(context),
-        live: live_queue(context),
+        live: live_queue(context).filter(|_| offer.is_none()),
+        offer,
         returned: context.status.sale.queue.returned,
         is_rough_count: any_ticket.and_then(|it| people_ahead(it, &context.status)).is_some_and(is_rough_count),
         terms: (!is_room).then(|| sale_terms(&context.status, joining_at, |at| context.moment(at))),
@@ -120,6 +129,23 @@ pub(super) async fn view(
         hints: hints.view,
     };
     Ok((view, renew_after))
+}
+
+/// The buyer's waitlist offer on a date of this round's tour. A round knows the holds of all dates but not their
+/// waitlists, so only a date with a hold is read.
+async fn offer_on_a_date(app: &AppState, context: &QueueContext, caller: Caller) -> Option<BuyerStatus> {
+    for hold in &context.standing.holds {
+        if hold.order.is_some() {
+            continue;
+        }
+        let date = app.ctx.cache.showtime(hold.showtime).await.ok()?;
+        let status = date.status().await.ok()?;
+        let (buyer, _) = app.queue.get_latest_buyer_state(caller, &status).await.ok()?;
+        if matches!(buyer.stage(&status), BuyerStage::Offered(_)) {
+            return status_view(&buyer, hold.showtime, &status, context.show.starts_at.zone.as_deref());
+        }
+    }
+    None
 }
 
 /// The prices, each with the places that any buyer of this queue may take. `queue.js` counts them in the same way.

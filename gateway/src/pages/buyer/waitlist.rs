@@ -13,15 +13,15 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{load_event, load_queue_event, path_of, pay_path_of};
-use crate::pages::shared::tour::is_ahead;
+use crate::pages::shared::tour::{is_ahead, live_rounds, tour_zone};
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{BuyerStage, ContactMethods, EntryWithShowtime, WaitlistRequest, offer_len_max};
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
-use vestibule_engine::{CategoryId, OfferId, QueueState, ShowtimeId, ShowtimeView};
-use vestibule_web::views::{Forms, WaitlistDate, WaitlistPage, WaitlistState};
+use vestibule_engine::{CategoryId, Method, OfferId, QueueState, ShowtimeId, ShowtimeView, TicketState};
+use vestibule_web::views::{Forms, TourRound, WaitlistDate, WaitlistPage, WaitlistState};
 
 const FIELDS: [&str; 6] = ["quantity", "category", "together", "wheelchair", "email", "phone"];
 
@@ -116,7 +116,7 @@ pub(crate) async fn join(
     };
     forms.wrong.extend(error.map(|(field, reason)| (field.to_owned(), reason)));
     let message = match problem.code() {
-        Code::NotAdmitted => Some(WaitlistState::NeedsPlace),
+        Code::NotAdmitted => Some(WaitlistState::NeedsPlace { last_round: None }),
         Code::WaitlistNotOpen if request.is_wheelchair => Some(WaitlistState::NoSpaces),
         Code::WaitlistNotOpen => Some(WaitlistState::NotYet),
         Code::NoWaitlist => Some(WaitlistState::Closed),
@@ -216,6 +216,9 @@ async fn join_page(
     if is_wheelchair && !has_spaces {
         return Ok(WaitlistState::NoSpaces);
     }
+    if is_wheelchair && let Some(round) = Box::pin(round_to_join(visit, status)).await? {
+        return Ok(WaitlistState::NeedsPlace { last_round: Some(round) });
+    }
     if !is_wheelchair && !waitlist.is_accepting {
         return Ok(WaitlistState::NotYet);
     }
@@ -233,6 +236,31 @@ async fn join_page(
         has_spaces,
         follows_draw: status.tour().is_some(),
     })
+}
+
+/// A tour's last round, if the visitor lacks the place in it that a request for a wheelchair space needs.
+async fn round_to_join(visit: &Visit, status: &Status) -> Result<Option<TourRound>, Problem> {
+    let Some(last) = status.tour().and_then(|tour| live_rounds(tour).pop()) else { return Ok(None) };
+    let queue = visit.app.ctx.cache.queue(last.round.own_queue()).await?;
+    let round = queue.status().await?;
+    if round.view.method() == Method::Passthrough {
+        return Ok(None);
+    }
+    if let Some(caller) = visit.caller_in(last.round).await? {
+        let index_min = visit.index_min(last.round.group());
+        let buyer = with_retry(|| visit.app.queue.get_buyer_state(caller, &round, index_min)).await?;
+        if buyer.ticket.as_ref().is_some_and(|ticket| ticket.state != TicketState::Left) {
+            return Ok(None);
+        }
+    }
+    Ok(Some(TourRound {
+        round: last.round.to_string(),
+        name: last.name.clone(),
+        state: last.state.as_str(),
+        opens_at: last.opens_at.filter(|_| is_ahead(last)).map(|at| moment(at, tour_zone(status))),
+        is_ballot: last.ballot.is_some(),
+        ..TourRound::default()
+    }))
 }
 
 /// The page of a waiting entry. Fills the form with the entry, but keeps contact details that were refused.

@@ -26,5 +26,7 @@ pub(crate) fn chances_view(status: &Status, ticket: &TicketView) -> Option<Chanc
         Chance::TooEarly => views::Chance::TooEarly,
         Chance::VeryUnlikely => views::Chance::VeryUnlikely,
     };
-    Some(ChancesView { chance, tickets: status.sale.supply.open })
+    // A ballot's open tickets may all be promised to its invited winners.
+    let tickets = if status.ballot().is_some() { 0 } else { status.sale.supply.open };
+    Some(ChancesView { chance, tickets })
 }

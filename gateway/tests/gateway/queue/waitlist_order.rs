@@ -40,9 +40,15 @@ async fn wheelchair_user_requests_a_space_before_the_draw_and_gets_an_offer() {
     assert!(dates.contains(&format!("{path}?wheelchair=1")), "{}", dates.html);
     let without = browser.open(&format!("/showtimes/{}/waitlist?wheelchair=1", tour.dates[0])).await;
     assert!(without.contains("can’t be requested here"), "{}", without.html);
+    let outside = browser.open(&format!("{path}?wheelchair=1")).await;
+    assert_contains_all(&outside.html, &["Join the queue first", "Last round:", &tour.rounds[0], "Opens "]);
+    assert!(!outside.contains(r#"name="quantity""#), "{}", outside.html);
+    let round = format!("/showtimes/{}", tour.rounds[0]);
+    browser.open(&round).await;
+    browser.submit(&format!("{round}/join"), &[]).await;
     assert_contains_all(&browser.open(&format!("{path}?wheelchair=1")).await.html, &["Companions", "no proof"]);
-    let refused = browser.submit(&path, &[("quantity", "1"), ("email", "eve@example.org")]).await;
-    assert!(refused.contains("Join the queue first"), "{}", refused.html);
+    let request = json!({"quantity": 1, "wheelchair": true});
+    world.api(&world.guest().await, &format!("POST {path}"), request).await.expect_problem(403, "not_admitted");
 
     let fan = world.guest().await;
     tour.join(&fan, &date).await;

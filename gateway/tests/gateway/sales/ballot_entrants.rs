@@ -325,3 +325,15 @@ async fn review_warns_of_a_draw_that_could_not_take_place_and_offers_another() {
     let sale = world.ok(&world.organizer().await, &format!("GET /showtimes/{round}/sale"), Value::Null).await;
     assert!(sale["beacon"].is_null() && text(&sale["closesAt"]).starts_with("2026-12-20T19:30"), "{sale}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn waiting_entrant_reads_no_count_of_available_tickets() {
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world.another_gateway().with_public_url(ORIGIN);
+    let (tour, _) = with_entrants(&fixture, world).await;
+    let winner = draw(&fixture).await;
+    world.advance(5 * SECOND).await;
+    let mut entrant = sign_in(world, other_than(&winner)).await;
+    let page = entrant.open(&round_path(&tour)).await;
+    assert!(page.contains("data-chance") && !page.contains("available at the moment"), "{}", page.html);
+}

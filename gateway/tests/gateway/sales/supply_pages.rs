@@ -45,7 +45,8 @@ async fn presale_at_its_cap_names_the_next_opening() {
     world.advance(5 * SECOND).await;
     for (browser, kind) in [(&mut ann, "dates"), (&mut cem, "waiting")] {
         assert!(browser.open(&round).await.expect(200, kind).contains(r#"data-cell="left">Presale sold out<"#));
-        let parts = ["The presale’s tickets are gone", "General sale", "Opens ", tour.rounds[1].as_str()];
+        let parts =
+            ["data-before-round>The presale’s tickets are gone", "General sale", "Opens ", tour.rounds[1].as_str()];
         assert_contains_all(notice(browser, "capReached"), &parts);
     }
     assert_contains_all(&cem.page.html, &[r#"data-chance="veryUnlikely">"#, r#"data-cell="when">No tickets left."#]);
@@ -150,4 +151,54 @@ async fn confirmation_leads_to_the_basket_on_another_date() {
     let link = format!("{}\">Go to basket", tour.dates[1]);
     assert_contains_all(&ann.page.html, &["You still have 2 tickets in your basket for another date", &link]);
     assert!(!ann.page.contains("0 more tickets"), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_round_at_its_cap_is_not_called_a_presale() {
+    let world = World::new().with_public_url(ORIGIN);
+    let only = json!({"cap": {"tickets": 2}, "sale": {"method": "fifo", "opensAt": OPEN_NOW}});
+    let tour = Tour::with_rounds(&world, json!([only])).await;
+    let round = path_of(&tour.rounds[0]);
+    tour.buy(&tour.admit().await, 0, 2, "bob@example.org").await;
+    let status = tour.status(&tour.rounds[0]).await;
+    world.advance(5 * SECOND).await;
+
+    let mut ann = Browser::new(&world);
+    let parts = [
+        r#"data-cell="left">Sold out<"#,
+        "<span data-free hidden>Tickets are on sale",
+        "<span data-full>The queue is open",
+    ];
+    assert_contains_all(&ann.open(&round).await.expect(200, "outside").html, &parts);
+    let parts = ["data-before-round hidden>", "data-in-last-round>This round’s tickets are gone"];
+    assert_contains_all(notice(&ann, "capReached"), &parts);
+    let event = ann.open(&format!("/events/{}", text(&status["tour"]["eventId"]))).await;
+    assert!(event.contains("Sold out") && !event.contains("Presale"), "{}", event.html);
+    assert_contains_all(&join(&world, &round).await.page.html, &["We don’t expect any tickets to be left"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn waiting_page_of_a_round_shows_an_offer_in_place_of_the_chances() {
+    let world = World::new().with_public_url(ORIGIN);
+    let sale = json!({"method": "fifo", "opensAt": OPEN_NOW, "admission": {"maxActive": 1}});
+    let tour = Tour::with_rounds(&world, json!([{"sale": sale}])).await;
+    let round = path_of(&tour.rounds[0]);
+    let date = path_of(&tour.dates[0]);
+    tour.admit().await;
+    let mut bob = join(&world, &round).await;
+    let mut cem = join(&world, &round).await;
+    tour.block_all(0).await;
+    world.advance(5 * SECOND).await;
+    let waitlist = format!("{date}/waitlist");
+    bob.open(&waitlist).await;
+    bob.submit(&waitlist, &[("quantity", "1")]).await;
+    tour.staff(&format!("DELETE {date}/blocks"), json!({"seats": ["Stalls-A-1"]})).await;
+    // A waiting buyer's state is cached for a minute.
+    world.advance(65 * SECOND).await;
+
+    let page = bob.open(&round).await.expect(200, "waiting");
+    assert_contains_all(&page.html, &["We’re holding tickets for you", &format!("{}?pay=1", tour.dates[0])]);
+    assert!(!page.contains("data-chance"), "{}", page.html);
+    let page = cem.open(&round).await.expect(200, "waiting");
+    assert!(page.contains("data-chance") && !page.contains("View offer"), "{}", page.html);
 }
