@@ -152,10 +152,13 @@ fn detects_offer_by_arrival() {
     }
     tour.run(ShardCommand::ReleaseHold(ReleaseHold { hold: HoldId::new(group, 1), user: UserId(1) }));
 
-    let what = tour.violation(|event| {
-        if let Event::WaitlistOffered { entry, .. } = event {
+    let what = tour.violation(|event| match event {
+        Event::SeatsHeld { user, .. } if *user == UserId(2) => *user = UserId(3),
+        Event::WaitlistOffered { entry, user, .. } => {
             *entry = OfferId::new(group, 1);
+            *user = UserId(3);
         }
+        _ => {}
     });
     assert!(what.contains("which ranks better"), "{what}");
     assert!(tour.check(|_| {}).is_ok_and(|mut lines| lines.take_moments().contains(&Moment::OfferedByDraw)));
