@@ -120,7 +120,7 @@ pub(super) async fn view(
         delay: if place.is_some() { delay(&context.status) } else { None },
         hold_seconds: if status.showtime.is_round() { 0 } else { status.sale.hold_ttl.0 / 1_000 },
         is_only_date: is_only_date(context),
-        live: live_queue(context).filter(|_| offer.is_none()),
+        live: if offer.is_none() { live_queue(context) } else { None },
         offer,
         returned: context.status.sale.queue.returned,
         is_rough_count: any_ticket.and_then(|it| people_ahead(it, &context.status)).is_some_and(is_rough_count),

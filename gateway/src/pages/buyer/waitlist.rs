@@ -257,7 +257,7 @@ async fn round_to_join(visit: &Visit, status: &Status) -> Result<Option<TourRoun
         round: last.round.to_string(),
         name: last.name.clone(),
         state: last.state.as_str(),
-        opens_at: last.opens_at.filter(|_| is_ahead(last)).map(|at| moment(at, tour_zone(status))),
+        opens_at: if is_ahead(last) { last.opens_at.map(|at| moment(at, tour_zone(status))) } else { None },
         is_ballot: last.ballot.is_some(),
         ..TourRound::default()
     }))
