@@ -1556,6 +1556,100 @@ pub struct StatusResponse {
     /// The last moves that the controller made while this node led the directory, the oldest first.
     #[prost(message, repeated, tag = "55")]
     pub moves: ::prost::alloc::vec::Vec<Move>,
+    /// How the groups' weight is spread over the nodes. Set only by the leader of the directory.
+    #[prost(message, optional, tag = "56")]
+    pub balance: ::core::option::Option<Balance>,
+}
+/// A group's weight is its memory, plus its load and its expected buyers converted to bytes.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Balance {
+    #[prost(enumeration = "BalanceState", tag = "1")]
+    pub state: i32,
+    /// The active nodes that answer.
+    #[prost(message, repeated, tag = "2")]
+    pub nodes: ::prost::alloc::vec::Vec<NodeShare>,
+    /// The groups that are too heavy for a better balance, the heaviest first.
+    #[prost(message, repeated, tag = "3")]
+    pub oversized: ::prost::alloc::vec::Vec<GroupWeight>,
+    #[prost(message, repeated, tag = "4")]
+    pub freezes: ::prost::alloc::vec::Vec<Freeze>,
+    #[prost(message, repeated, tag = "5")]
+    pub clashes: ::prost::alloc::vec::Vec<Clash>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct NodeShare {
+    #[prost(uint64, tag = "1")]
+    pub node: u64,
+    /// The weight of the replicas that are placed on the node.
+    #[prost(uint64, tag = "2")]
+    pub weight: u64,
+    /// The weight that the node would have in a perfect balance. It is proportional to the node's memory limit.
+    #[prost(uint64, tag = "3")]
+    pub share: u64,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GroupWeight {
+    #[prost(uint32, tag = "1")]
+    pub group: u32,
+    #[prost(uint64, tag = "2")]
+    pub weight: u64,
+    /// The part of the weight that is memory in use.
+    #[prost(uint64, tag = "3")]
+    pub memory_bytes: u64,
+}
+/// Around a large opening, no replica and no leadership moves to or from the nodes of its group.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Freeze {
+    #[prost(uint32, tag = "1")]
+    pub group: u32,
+    #[prost(uint64, repeated, tag = "2")]
+    pub nodes: ::prost::alloc::vec::Vec<u64>,
+    /// In milliseconds since the Unix epoch.
+    #[prost(uint64, tag = "3")]
+    pub until: u64,
+}
+/// A large opening that competes with another one at about the same time.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Clash {
+    /// A performance, or a round of a tour.
+    #[prost(uint64, tag = "1")]
+    pub showtime: u64,
+    /// In milliseconds since the Unix epoch.
+    #[prost(uint64, tag = "2")]
+    pub at: u64,
+    #[prost(enumeration = "ClashCause", tag = "3")]
+    pub cause: i32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RebalanceRequest {
+    /// Whether to start balancing. Otherwise the request only lifts freezes, or reads the current balance.
+    #[prost(bool, tag = "1")]
+    pub start: bool,
+    /// Ends the freezes that are in force now.
+    #[prost(bool, tag = "2")]
+    pub lift_freezes: bool,
+    /// Whether the response should list the moves, which takes time in a large cluster.
+    #[prost(bool, tag = "3")]
+    pub with_plan: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct RebalanceResponse {
+    /// The balance as of a round that began after the request arrived.
+    #[prost(message, optional, tag = "1")]
+    pub balance: ::core::option::Option<Balance>,
+    /// Where the groups that move will end up, unless their weights change meanwhile.
+    #[prost(message, repeated, tag = "2")]
+    pub plan: ::prost::alloc::vec::Vec<PlannedPlacement>,
+    /// The active nodes that get no replicas, because they do not answer, or lack disk space or memory.
+    #[prost(uint64, repeated, tag = "3")]
+    pub left_out: ::prost::alloc::vec::Vec<u64>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PlannedPlacement {
+    #[prost(uint32, tag = "1")]
+    pub group: u32,
+    #[prost(uint64, repeated, tag = "2")]
+    pub voters: ::prost::alloc::vec::Vec<u64>,
 }
 /// A change of a group's leader or voters.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -1649,9 +1743,24 @@ pub struct GroupStatus {
     /// The CPU cost of the group's recent commands across all its nodes, in microseconds per second.
     #[prost(uint64, tag = "19")]
     pub cost_micros: u64,
-    /// The scheduled sale opening nearest to now, in milliseconds since the Unix epoch. Set only by the leader.
-    #[prost(uint64, optional, tag = "20")]
-    pub opening: ::core::option::Option<u64>,
+    /// An estimate of the memory that this replica's state takes.
+    #[prost(uint64, tag = "21")]
+    pub memory_bytes: u64,
+    /// The scheduled openings of the last hour and the next ones, the earliest first. Set only by the leader.
+    #[prost(message, repeated, tag = "22")]
+    pub openings: ::prost::alloc::vec::Vec<Opening>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Opening {
+    /// A performance, or a round of a tour.
+    #[prost(uint64, tag = "1")]
+    pub showtime: u64,
+    /// In milliseconds since the Unix epoch.
+    #[prost(uint64, tag = "2")]
+    pub at: u64,
+    /// The people who have joined its queue.
+    #[prost(uint64, tag = "3")]
+    pub joined: u64,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Follower {
@@ -1663,6 +1772,69 @@ pub struct Follower {
     /// Milliseconds since the last message from the follower.
     #[prost(uint64, tag = "3")]
     pub silent_ms: u64,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum BalanceState {
+    /// No permitted move would improve the balance.
+    Settled = 0,
+    Moving = 1,
+    /// Moves are due once the nodes have been stable for a while, or on an operator's request.
+    Waiting = 2,
+    /// Moves are due once a freeze ends.
+    Frozen = 3,
+}
+impl BalanceState {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Settled => "BALANCE_STATE_SETTLED",
+            Self::Moving => "BALANCE_STATE_MOVING",
+            Self::Waiting => "BALANCE_STATE_WAITING",
+            Self::Frozen => "BALANCE_STATE_FROZEN",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "BALANCE_STATE_SETTLED" => Some(Self::Settled),
+            "BALANCE_STATE_MOVING" => Some(Self::Moving),
+            "BALANCE_STATE_WAITING" => Some(Self::Waiting),
+            "BALANCE_STATE_FROZEN" => Some(Self::Frozen),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum ClashCause {
+    /// Both are in one group.
+    SameGroup = 0,
+    /// Their groups have one leader, or will have, because there are too few nodes.
+    SameLeader = 1,
+}
+impl ClashCause {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::SameGroup => "CLASH_CAUSE_SAME_GROUP",
+            Self::SameLeader => "CLASH_CAUSE_SAME_LEADER",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "CLASH_CAUSE_SAME_GROUP" => Some(Self::SameGroup),
+            "CLASH_CAUSE_SAME_LEADER" => Some(Self::SameLeader),
+            _ => None,
+        }
+    }
 }
 /// Generated client implementations.
 pub mod access_client {
@@ -1852,6 +2024,32 @@ pub mod access_client {
                 .insert(GrpcMethod::new("vestibule.v1.Access", "TransferLeader"));
             self.inner.unary(req, path, codec).await
         }
+        /// Makes the controller balance the nodes now, without waiting until they have been stable. For operators only.
+        /// Refused with FAILED_PRECONDITION unless this node leads the directory.
+        pub async fn rebalance(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RebalanceRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::RebalanceResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/vestibule.v1.Access/Rebalance",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("vestibule.v1.Access", "Rebalance"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -1901,6 +2099,15 @@ pub mod access_server {
             request: tonic::Request<super::HandOverRequest>,
         ) -> std::result::Result<
             tonic::Response<super::HandOverResponse>,
+            tonic::Status,
+        >;
+        /// Makes the controller balance the nodes now, without waiting until they have been stable. For operators only.
+        /// Refused with FAILED_PRECONDITION unless this node leads the directory.
+        async fn rebalance(
+            &self,
+            request: tonic::Request<super::RebalanceRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::RebalanceResponse>,
             tonic::Status,
         >;
     }
@@ -2143,6 +2350,49 @@ pub mod access_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = TransferLeaderSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/vestibule.v1.Access/Rebalance" => {
+                    #[allow(non_camel_case_types)]
+                    struct RebalanceSvc<T: Access>(pub Arc<T>);
+                    impl<T: Access> tonic::server::UnaryService<super::RebalanceRequest>
+                    for RebalanceSvc<T> {
+                        type Response = super::RebalanceResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RebalanceRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Access>::rebalance(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RebalanceSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
