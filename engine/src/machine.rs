@@ -72,6 +72,12 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
         false
     }
 
+    /// Estimates the heap that the state takes on this replica, from lengths and counters. Compressed data counts at
+    /// its compressed size, so replicas may differ. A machine that is not placed by its size returns 0.
+    fn memory_bytes(&self) -> u64 {
+        0
+    }
+
     /// The announced opening of a sale that is nearest to this time, before or after.
     fn opening_near(&self, _at: Timestamp) -> Option<Timestamp> {
         None
