@@ -203,7 +203,7 @@ deploy *options: full-program
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `chaos`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
     cargo test --locked --no-fail-fast --tests -- --ignored long_ --test-threads 2
-    cargo test --locked --no-fail-fast --features full --test chaos -- --skip slow_disk:: --skip scaling:: --skip receivers:: --skip damaged::
+    cargo test --locked --no-fail-fast --features full --test chaos -- --skip slow_disk:: --skip scaling:: --skip memory:: --skip receivers:: --skip damaged::
 
 # Schemathesis against the demo, with fewer requests than in `nightly`. `just openapi-fuzz guest` is one caller.
 openapi-fuzz $VESTIBULE_CALLER="":
@@ -327,7 +327,7 @@ bench-night *options:
 bench-growth *options:
     {{cluster_bench}} growth {{options}}
 
-# The processor time of a hold, a join and a status at 3, 6, 12 and 24 nodes.
+# The rate of holds while a cluster grows from 3 to 9 nodes with capped processor time. The chart is target/scale.svg.
 bench-scale *options:
     {{cluster_bench}} scale {{options}}
 

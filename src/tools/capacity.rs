@@ -1,4 +1,4 @@
-//! `vestibule capacity`: capacity planning for an on-sale, based on the costs measured by `just bench-arrivals` and `just bench-scale`.
+//! `vestibule capacity`: capacity planning for an on-sale, based on the costs measured by `just bench-arrivals` and `just bench-cluster hold-cost`.
 
 use crate::cli::CapacityArgs;
 use serde::Serialize;
@@ -12,7 +12,7 @@ struct Cost {
     bytes: f64,
 }
 
-// The highest value at any cluster size in `docs/performance.md`, "More nodes".
+// From `docs/performance.md`, "A hold and an idle node", with a margin.
 const HOLD: Cost = Cost { nodes: 50.0, gateway: 87.0, bytes: 1_720.0 };
 // From the section "Arrivals", with a margin, for a machine on which a bare request takes 34 µs.
 // An arrival is the landing page, the join and the first waiting page.
