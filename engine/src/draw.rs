@@ -3,13 +3,16 @@
 //! Entrants are numbered 0 to n - 1 in join order. With `seed = SHA-256(secret ‖ merkle root ‖ beacon)`, an entrant's
 //! queue position is given by the swap-or-not shuffle of the Ethereum consensus specification
 //! (`compute_shuffled_index`) with [`ROUNDS`] rounds. Positions are computed on demand, in either direction, so opening
-//! a queue takes constant time.
+//! a queue takes constant time. Only a draw of at most 256 entrants lists its positions, which takes as many hashes as one
+//! of them.
 
 use sha2::{Digest, Sha256};
 use std::hint::select_unpredictable;
 
 /// Rounds of the shuffle.
 pub const ROUNDS: u8 = 90;
+/// The most entrants whose positions are listed. One hash has the random bits of all of them for a round.
+const LISTED_MAX: u64 = 256;
 
 /// A shuffle of `count` entrants under one seed.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,6 +21,8 @@ pub struct Shuffle {
     count: u64,
     /// The pivot of each round. Pivots depend only on the seed and the count.
     pivots: Vec<u64>,
+    /// The position of each entrant. Empty if there are more than [`LISTED_MAX`].
+    listed: Vec<u8>,
 }
 
 /// The commitment to the secret, published before anybody joins.
@@ -38,7 +43,11 @@ impl Shuffle {
             let hash: [u8; 32] = Sha256::new().chain_update(seed).chain_update([round]).finalize().into();
             u64::from_le_bytes(*hash.first_chunk().expect("a hash has 32 bytes")) % count.max(1)
         };
-        Self { seed, count, pivots: (0..ROUNDS).map(pivot).collect() }
+        let mut shuffle = Self { seed, count, pivots: (0..ROUNDS).map(pivot).collect(), listed: Vec::new() };
+        if count <= LISTED_MAX {
+            shuffle.listed = shuffle.compute_positions().iter().map(|&position| position as u8).collect();
+        }
+        shuffle
     }
 
     /// The number of entrants.
@@ -48,18 +57,39 @@ impl Shuffle {
 
     /// The shuffled position of the entrant with this index, both from 0. `None` when there is no such entrant.
     pub fn position_of(&self, index: u64) -> Option<u64> {
-        (index < self.count).then(|| (0..ROUNDS).fold(index, |index, round| self.swap_or_not(index, round)))
+        if self.count <= LISTED_MAX {
+            return self.listed.get(usize::try_from(index).ok()?).map(|&position| position.into());
+        }
+        (index < self.count).then(|| self.compute_position(index))
+    }
+
+    fn compute_position(&self, index: u64) -> u64 {
+        (0..ROUNDS).fold(index, |index, round| self.swap_or_not(index, round))
     }
 
     /// The index of the entrant at this shuffled position, both from 0. `None` when there is no such position.
     pub fn index_at(&self, position: u64) -> Option<u64> {
+        if self.count <= LISTED_MAX {
+            return self.listed.iter().position(|&listed| u64::from(listed) == position).map(|index| index as u64);
+        }
+        (position < self.count).then(|| self.compute_index(position))
+    }
+
+    fn compute_index(&self, position: u64) -> u64 {
         // Each round swaps pairs, so it is its own inverse.
-        (position < self.count).then(|| (0..ROUNDS).rev().fold(position, |index, round| self.swap_or_not(index, round)))
+        (0..ROUNDS).rev().fold(position, |index, round| self.swap_or_not(index, round))
     }
 
     /// The [position](Self::position_of) of every entrant, by index. This needs one hash for 256 entrants in each round,
     /// instead of one for each.
     pub fn positions(&self) -> Vec<u64> {
+        if self.count <= LISTED_MAX {
+            return self.listed.iter().map(|&position| position.into()).collect();
+        }
+        self.compute_positions()
+    }
+
+    fn compute_positions(&self) -> Vec<u64> {
         let mut positions: Vec<u64> = (0..self.count).collect();
         for round in 0..ROUNDS {
             let sources: Vec<_> = (0..self.count.div_ceil(256)).map(|block| self.source(round, block)).collect();
@@ -123,6 +153,19 @@ mod tests {
     }
 
     #[test]
+    fn listed_positions_equal_computed_ones() {
+        for count in [1, 2, 3, 100, LISTED_MAX - 1, LISTED_MAX] {
+            let shuffle = Shuffle::new([count as u8; 32], count);
+            assert_eq!(shuffle.listed.len() as u64, count);
+            for index in 0..count {
+                assert_eq!(shuffle.position_of(index), Some(shuffle.compute_position(index)));
+                assert_eq!(shuffle.index_at(index), Some(shuffle.compute_index(index)));
+            }
+        }
+        assert!(Shuffle::new([0; 32], LISTED_MAX + 1).listed.is_empty());
+    }
+
+    #[test]
     fn shuffle_matches_specification_vectors() {
         let file = include_str!("../tests/fixtures/draw-vectors.json");
         let Vectors { vectors } = serde_json::from_str(file).unwrap();
@@ -134,6 +177,8 @@ mod tests {
             for (index, &position) in vector.mapping.iter().enumerate() {
                 assert_eq!(shuffle.position_of(index as u64), Some(position));
                 assert_eq!(shuffle.index_at(position), Some(index as u64));
+                assert_eq!(shuffle.compute_position(index as u64), position);
+                assert_eq!(shuffle.compute_index(position), index as u64);
             }
         }
     }

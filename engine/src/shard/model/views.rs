@@ -365,9 +365,14 @@ impl ModelShowtime {
     }
 
     /// Whether this is the correct inclusion proof for a ticket in the draw.
-    pub(crate) fn check_inclusion(&self, number: TicketNumber, inclusion: Option<&Inclusion>) -> bool {
-        match (self.final_entrants().filter(|entrants| number.0 <= entrants.count), inclusion) {
-            (Some(Entrants { count, merkle_root }), Some(found)) => {
+    pub(crate) fn check_inclusion(
+        &self,
+        entrants: Option<&Entrants>,
+        number: TicketNumber,
+        inclusion: Option<&Inclusion>,
+    ) -> bool {
+        match (entrants.filter(|entrants| number.0 <= entrants.count), inclusion) {
+            (Some(&Entrants { count, merkle_root }), Some(found)) => {
                 (found.number, found.leaf, found.merkle_root) == (number, self.leaf(number.0 - 1), merkle_root)
                     && merkle::verify(&found.leaf, number.0 - 1, count, &found.proof, &merkle_root)
             }

@@ -18,12 +18,17 @@ fn mutated_commands_never_panic() {
         // Apply each sample with one byte mutated, after the samples that precede it.
         for (index, sample) in samples.iter().enumerate() {
             let bytes = codec::encode(&Envelope { request: Some(RequestId(1_000)), command: sample.clone() });
+            // Several mutations of a small byte are equal, and each replays all earlier samples.
+            let mut tried = std::collections::BTreeSet::new();
             for position in (index % stride..bytes.len()).step_by(stride) {
                 for bend in [0x00, 0x01, 0x7f, 0xfa, 0xfb, 0xfd, 0xff, bytes[position] ^ 0x01, bytes[position] ^ 0x80] {
                     let mut bent = bytes.clone();
                     bent[position] = bend;
                     let Ok(envelope) = codec::decode::<Envelope<ShardCommand>>(&bent) else { continue };
                     decoded += 1;
+                    if !tried.insert(bent) {
+                        continue;
+                    }
                     let mut shard = shard(method);
                     for (before, at) in samples[..index].iter().zip(1..) {
                         shard.apply(Timestamp(at * 100), &[Envelope { request: None, command: before.clone() }]);

@@ -51,6 +51,7 @@ impl MachineAndModel {
             args(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(queue.final_entrants()))?;
             let views = model.ticket_views(showtime);
             self.compare_profile(showtime, &views)?;
+            let entrants = show.final_entrants();
             for view in &views {
                 let number = view.number;
                 let user = view.user;
@@ -69,13 +70,12 @@ impl MachineAndModel {
                 let ShardAnswer::Inclusion(inclusion) = self.shard.query(&query) else {
                     return Err("a proof was asked for".into());
                 };
-                if !show.check_inclusion(number, inclusion.as_deref()) {
+                if !show.check_inclusion(entrants.as_ref(), number, inclusion.as_deref()) {
                     return Err(format!("another proof for ticket {number}: {inclusion:?}"));
                 }
             }
             for place in 0..=show.tickets.len() as u64 + 1 {
-                let views = model.ticket_views(showtime);
-                let wanted = views.into_iter().find(|view| view.place == Some(place));
+                let wanted = views.iter().find(|view| view.place == Some(place)).cloned();
                 args(ShardQuery::TicketAt { showtime, place }, ShardAnswer::Ticket(wanted))?;
             }
             args(ShardQuery::Calls(showtime), ShardAnswer::Calls(queue.call_history()))?;
