@@ -65,6 +65,13 @@ impl MatchKey {
     }
 }
 
+/// The first of the entries that have one key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Head {
+    pub(super) rank: Rank,
+    pub(super) key: MatchKey,
+}
+
 /// The entry of a buyer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct BuyerEntry {
@@ -79,7 +86,7 @@ pub(crate) struct Waitlist {
     /// The waiting entries, grouped by key so that unsatisfiable entries are passed over together.
     pub(super) waiting: BTreeMap<MatchKey, BTreeSet<Rank>>,
     /// The first entry of each key, best first.
-    pub(super) heads: BTreeSet<(Rank, MatchKey)>,
+    pub(super) heads: BTreeSet<Head>,
     /// The waiting entries that ask for ordinary seats.
     ranks: Ranks<Rank>,
     /// The waiting entries that ask for a wheelchair space.
@@ -111,17 +118,17 @@ impl Waitlist {
         waiting.insert(rank);
         if first.is_none_or(|first| rank < first) {
             first.into_iter().for_each(|first| {
-                assert!(self.heads.remove(&(first, key)), "the key's first entry is missing from `heads`")
+                assert!(self.heads.remove(&Head { rank: first, key }), "the key's first entry is missing from `heads`")
             });
-            self.heads.insert((rank, key));
+            self.heads.insert(Head { rank, key });
         }
     }
 
     fn dequeue(&mut self, key: MatchKey, rank: Rank) {
         let waiting = self.waiting.get_mut(&key).expect("a waiting entry is indexed by its key");
         assert!(waiting.remove(&rank), "entry {} is missing from the waiting index", rank.counter);
-        if self.heads.remove(&(rank, key)) {
-            self.heads.extend(waiting.first().map(|&next| (next, key)));
+        if self.heads.remove(&Head { rank, key }) {
+            self.heads.extend(waiting.first().map(|&rank| Head { rank, key }));
         }
         if waiting.is_empty() {
             self.waiting.remove(&key);

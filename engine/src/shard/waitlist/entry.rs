@@ -42,17 +42,31 @@ pub(in crate::shard) struct GivenContact {
     pub(in crate::shard) contact: Contact,
 }
 
+/// An entry whose contact has an email address.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct AddressedEntry {
+    address: ExactAddress,
+    counter: u64,
+}
+
+/// An entry that is skipped until a hold ends or changes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct SkippedEntry {
+    hold: HoldId,
+    counter: u64,
+}
+
 #[derive(Debug, Default)]
 pub(in crate::shard) struct WaitlistRecords {
     pub(in crate::shard) settings: StoredMap<[u64; 1], Settings>,
     /// Contacts with the time at which they were stored, by entry counter.
     pub(in crate::shard) contacts: Table<GivenContact>,
-    /// The hash of each contact's address, with the entry counter. Derived from the contacts.
-    by_address: BTreeSet<(u128, u64)>,
+    /// Derived from the contacts.
+    by_address: BTreeSet<AddressedEntry>,
     /// By entry counter.
     pub(in crate::shard) priorities: Table<Priority>,
-    /// The counters of the entries that are skipped for each hold. Derived from the priorities.
-    pub(super) skipped: BTreeSet<(HoldId, u64)>,
+    /// Derived from the priorities.
+    skipped: BTreeSet<SkippedEntry>,
     /// When a place last bought tickets or had an offer, by round and ticket number.
     pub(in crate::shard) used_places: StoredMap<[u64; 2], Timestamp>,
     /// The ended entries that still have a contact, by entry counter.
@@ -66,8 +80,8 @@ pub(in crate::shard) struct Settings {
     has_sold_out: bool,
 }
 
-fn address_key(counter: u64, contact: &Contact) -> Option<(u128, u64)> {
-    contact.email.as_deref().map(|email| (ExactAddress::of(email).0, counter))
+fn address_key(counter: u64, contact: &Contact) -> Option<AddressedEntry> {
+    contact.email.as_deref().map(|email| AddressedEntry { address: ExactAddress::of(email), counter })
 }
 
 impl WaitlistRecords {
@@ -90,25 +104,33 @@ impl WaitlistRecords {
 
     /// The counters of the entries, live or ended, whose contacts have this address.
     pub(super) fn counters_of(&self, address: ExactAddress) -> impl Iterator<Item = u64> {
-        self.by_address.range((address.0, 0)..=(address.0, u64::MAX)).map(|it| it.1)
+        let key = |counter| AddressedEntry { address, counter };
+        self.by_address.range(key(0)..=key(u64::MAX)).map(|it| it.counter)
+    }
+
+    /// The counter of the oldest entry that is skipped for a hold.
+    pub(super) fn first_skipped_for(&self, hold: HoldId) -> Option<u64> {
+        let key = |counter| SkippedEntry { hold, counter };
+        self.skipped.range(key(0)..=key(u64::MAX)).next().map(|it| it.counter)
     }
 
     pub(super) fn store_priority(&mut self, counter: u64, priority: Priority) {
         if let Some(before) = self.priorities.get(counter).copied() {
             self.priorities.remove(counter);
             if let Some(hold) = before.skipped_for {
-                self.skipped.remove(&(hold, counter));
+                self.skipped.remove(&SkippedEntry { hold, counter });
             }
         }
         if priority != Priority::default() {
             self.priorities.insert(counter, priority);
-            self.skipped.extend(priority.skipped_for.map(|hold| (hold, counter)));
+            self.skipped.extend(priority.skipped_for.map(|hold| SkippedEntry { hold, counter }));
         }
     }
 
     pub(in crate::shard) fn finish_load(&mut self) {
         self.by_address = self.contacts.iter().filter_map(|(counter, it)| address_key(counter, &it.contact)).collect();
-        self.skipped = self.priorities.iter().filter_map(|(counter, it)| Some((it.skipped_for?, counter))).collect();
+        let skipped = |(counter, it): (u64, &Priority)| Some(SkippedEntry { hold: it.skipped_for?, counter });
+        self.skipped = self.priorities.iter().filter_map(skipped).collect();
     }
 }
 

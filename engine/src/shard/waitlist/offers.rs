@@ -47,7 +47,8 @@ impl Showtime {
     fn refresh_free_seat_caches(&mut self) {
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
         let mut wanted = BTreeSet::new();
-        for &(_, MatchKey { wish, taken, .. }) in self.waitlist.heads.iter().filter(|(_, key)| !key.is_wheelchair) {
+        let keys = self.waitlist.heads.iter().map(|head| head.key);
+        for MatchKey { wish, taken, .. } in keys.filter(|key| !key.is_wheelchair) {
             let available = *available.entry(wish.category).or_insert_with(|| self.available(wish.category));
             if available >= wish.quantity && self.is_within_buyer_limit(taken, wish.quantity) {
                 wanted.insert(wish.category);
@@ -99,7 +100,7 @@ impl Shard {
             }
             capacities.entry(wish.category).or_insert_with(|| showtime.free_capacity(wish.category)).can_satisfy(wish)
         };
-        showtime.waitlist.heads.iter().find(|(_, key)| fits(*key)).map(|&(rank, key)| (rank.counter, key))
+        showtime.waitlist.heads.iter().find(|head| fits(head.key)).map(|head| (head.rank.counter, head.key))
     }
 
     /// Sets, moves or removes the deadline of the next offers.
@@ -248,7 +249,7 @@ impl Shard {
 
     /// Gives the entries that were skipped for a hold their turn again. Call this when the hold ends or changes.
     pub(in crate::shard) fn resume_entries_skipped_for(&mut self, hold: HoldId) {
-        while let Some(&(_, counter)) = self.waitlist_records.skipped.range((hold, 0)..=(hold, u64::MAX)).next() {
+        while let Some(counter) = self.waitlist_records.first_skipped_for(hold) {
             self.set_priority(counter, Priority { skipped_for: None, ..self.priority_of(counter) });
             self.freed.extend(self.entries.get(counter).map(|entry| entry.showtime));
         }
