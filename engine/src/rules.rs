@@ -253,6 +253,8 @@ pub struct Rules {
     pub stores_round_ends: bool,
     /// In new tours, the dates follow the tour's limit, and the uses of a promo code count on all dates together.
     pub shares_tour_limits: bool,
+    /// An organisation cannot get the name of another one. Creating it again returns the one that exists.
+    pub has_unique_organisation_names: bool,
 }
 
 impl Rules {
@@ -365,6 +367,7 @@ impl Rules {
             checks_round_times: is_seventh,
             stores_round_ends: is_seventh,
             shares_tour_limits: is_seventh,
+            has_unique_organisation_names: is_seventh,
         }
     }
 

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Creates an organisation.
+/// Creates an organisation, or returns the one that has this name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateOrganisation {
     /// The user who sends the command.
@@ -14,7 +14,7 @@ pub struct CreateOrganisation {
     pub name: String,
 }
 
-/// Renames an organisation.
+/// Renames an organisation. It is refused with `AlreadyExists` if another one has the new name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UpdateOrganisation {
     /// The user who sends the command.

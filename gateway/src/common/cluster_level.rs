@@ -34,6 +34,8 @@ pub(crate) enum Feature {
     AddressCorrection,
     /// A seat map can have the outlines of its stage and its standing areas.
     PlanShapes,
+    /// The directory refuses to give an organisation the name of another one.
+    UniqueOrganisationNames,
 }
 
 impl Feature {
@@ -46,6 +48,7 @@ impl Feature {
             | Self::EndedRoomNotices
             | Self::AddressCorrection
             | Self::PlanShapes
+            | Self::UniqueOrganisationNames
             | Self::RoundCaps
             | Self::SettingsPatches => 7,
         }
@@ -99,6 +102,7 @@ mod tests {
                 (Feature::KeyOwners, rules.ties_keys_to_members),
                 (Feature::AddressCorrection, rules.corrects_unconfirmed_addresses),
                 (Feature::PlanShapes, rules.plans_have_shapes),
+                (Feature::UniqueOrganisationNames, rules.has_unique_organisation_names),
             ];
             for (feature, has_rule) in features {
                 assert_eq!(level >= feature.first_level(), has_rule, "{feature:?} at level {level}");

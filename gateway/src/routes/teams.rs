@@ -14,6 +14,7 @@ use crate::tokens::Caller;
 use axum::extract::{Path, State};
 use http::StatusCode;
 use std::sync::Arc;
+use vestibule_api::Code;
 use vestibule_api::bodies::accounts::AddressInput;
 use vestibule_api::bodies::address_records::ErasureBody;
 use vestibule_api::bodies::settings::RetentionPatch;
@@ -371,7 +372,12 @@ pub(super) async fn change_organisation(
 ) -> ApiResult<OrganisationBody> {
     app.organisations.get_organisation(organisation).await?;
     if let Some(name) = &input.name {
-        app.organisations.rename_organisation(caller, organisation, name).await?;
+        app.organisations.rename_organisation(caller, organisation, name).await.map_err(|error| {
+            match error.code() {
+                Code::AlreadyExists => out_of_bounds("name", "already used by another organisation"),
+                _ => error,
+            }
+        })?;
     }
     if let Some(is_closed) = input.closed {
         app.organisations.set_organisation_closed(organisation, is_closed).await?;

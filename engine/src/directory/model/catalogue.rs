@@ -74,6 +74,11 @@ impl Model {
 
     pub(super) fn create_organisation(&mut self, args: &CreateOrganisation) -> Result<Outcome, Refusal> {
         check_len("name", &args.name, 1, 200)?;
+        if self.level >= 7
+            && let Some(record) = self.organisations.iter().find(|it| it.name == args.name)
+        {
+            return Ok(Outcome::OrganisationCreated { organisation: record.organisation });
+        }
         check_capacity("organisations", self.organisations.len(), self.bounds.organisations_max)?;
         let organisation = OrganisationId(next_number(&self.organisations));
         self.organisations.push(OrganisationRecord { organisation, name: args.name.clone(), version: 1 });
@@ -84,6 +89,9 @@ impl Model {
     pub(super) fn update_organisation(&mut self, args: &UpdateOrganisation) -> Result<Outcome, Refusal> {
         check_len("name", &args.name, 1, 200)?;
         let OrganisationRecord { organisation, name, version } = self.organisation(args.organisation)?.clone();
+        if self.level >= 7 && name != args.name && self.organisations.iter().any(|it| it.name == args.name) {
+            return Err(Refusal::AlreadyExists);
+        }
         check_version(args.expected_version, version)?;
         if name == args.name {
             return Ok(Outcome::Stored { version });

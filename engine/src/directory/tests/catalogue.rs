@@ -23,6 +23,20 @@ fn organisations_are_created_and_renamed() {
 }
 
 #[test]
+fn no_organisation_gets_the_name_of_another() {
+    check_bounds(expect![[r#"
+        0s found Opera             => org1
+        0s found Circus            => org2
+        0s found Opera             => org1
+        0s rename org2 name=Opera  => refused: the resource already exists with different content
+        0s rename org2 name=Circus => v1
+        0s rename org1 name=House  => v2
+        0s rename org2 name=Opera  => v2
+        0s show organisations      => org1 House v2; org2 Opera v2
+    "#]]);
+}
+
+#[test]
 fn showtimes_keep_their_layout_version() {
     check_bounds(expect![[r#"
         0s groups 1                                               => done

@@ -18,8 +18,8 @@ fn requests_are_idempotent() {
         0s restart            => restarted
         0s found Opera key=a  => org1 (replayed)
         0s limits age=1s      => done
-        1s found Opera key=a  => org2
-        1s show organisations => org1 Opera v1; org2 Opera v1
+        1s found House key=a  => org2
+        1s show organisations => org1 Opera v1; org2 House v1
     "#]]);
 }
 

@@ -60,10 +60,8 @@ pub(crate) async fn change(caller: Caller, mut visit: Visit, form: Form) -> Page
         }
         Err(problem) => problem,
     };
-    let is_taken = with_retry(|| app.organisations.list_organisations()).await?.iter().any(|it| it.name == name);
     let (field, why) = match problem.code() {
         Code::AlreadyExists if what != "invite" => ("name", "exists"),
-        Code::OutOfBounds if what == "rename" && is_taken => ("name", "exists"),
         _ => to_invitation_error(problem)?,
     };
     // The field `name` belongs to the form that creates an organisation, and to no row's form.

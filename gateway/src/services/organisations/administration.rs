@@ -1,7 +1,8 @@
 //! Organisation management: operators create, rename and close organisations.
 
 use super::service::OrganisationService;
-use crate::common::error::{ServiceError, out_of_bounds, unexpected};
+use crate::common::cluster_level::Feature;
+use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::tokens::Caller;
@@ -59,7 +60,9 @@ impl OrganisationService {
         key: &IdempotencyKey,
     ) -> Result<OrganisationId, ServiceError> {
         validation::check_name("name", name)?;
-        if let Some(org) = self.list_organisations().await?.into_iter().find(|org| org.name == name) {
+        if !self.ctx.level.supports(Feature::UniqueOrganisationNames).await?
+            && let Some(org) = self.list_organisations().await?.into_iter().find(|org| org.name == name)
+        {
             return Ok(org.id);
         }
         let command =
@@ -70,6 +73,7 @@ impl OrganisationService {
         }
     }
 
+    /// Fails with `AlreadyExists` if another organisation has the name.
     pub(crate) async fn rename_organisation(
         &self,
         caller: Caller,
@@ -77,8 +81,10 @@ impl OrganisationService {
         name: &str,
     ) -> Result<(), ServiceError> {
         validation::check_name("name", name)?;
-        if self.list_organisations().await?.iter().any(|org| org.name == name && org.id != organisation) {
-            return Err(out_of_bounds("name", "already used by another organisation"));
+        if !self.ctx.level.supports(Feature::UniqueOrganisationNames).await?
+            && self.list_organisations().await?.iter().any(|org| org.name == name && org.id != organisation)
+        {
+            return Err(Refusal::AlreadyExists.into());
         }
         let request =
             UpdateOrganisation { by: caller.user, organisation, expected_version: None, name: name.to_owned() };

@@ -223,6 +223,27 @@ async fn audit_log_records_actor_and_only_completed_actions() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn concurrent_requests_give_a_name_to_one_organisation() {
+    let world = crate::support::World::new();
+    let operator = world.gateway.admin_token().await.unwrap();
+    let create = async |name: &str| {
+        text(&world.ok(&operator, "POST /admin/organisations", json!({"name": name})).await["organisationId"])
+    };
+    let (opera, again, circus) = tokio::join!(create("Opera"), create("Opera"), create("Circus"));
+    assert_eq!(opera, again);
+
+    let rename = async |id: &str| {
+        world.api(&operator, &format!("PATCH /admin/organisations/{id}"), json!({"name": "Globe"})).await
+    };
+    let (first, second) = tokio::join!(rename(&opera), rename(&circus));
+    let mut responses = [first, second];
+    responses.sort_by_key(|response| response.status);
+    let [renamed, refused] = responses;
+    renamed.expect(StatusCode::OK);
+    refused.expect_problem(422, "out_of_bounds");
+}
+
+#[tokio::test(start_paused = true)]
 async fn operators_create_rename_and_close_organisations() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;

@@ -23,11 +23,16 @@ fn create_organisation_entry() -> Entry {
             108,
             DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: "Opera".into() }),
         )],
-        valid_cases: vec![(organisation(), no_setup)],
+        valid_cases: vec![(organisation("Ballet"), no_setup)],
         refusal_cases: || {
             vec![
                 row!(CreateOrganisation, "OutOfBounds", |args| args.name.clear()),
-                row!(CreateOrganisation, "AtCapacity", |world| fill_to_limit(world, |_| organisation()), |_ask| {}),
+                row!(
+                    CreateOrganisation,
+                    "AtCapacity",
+                    |world| fill_to_limit(world, |number| organisation(&number.to_string())),
+                    |_ask| {}
+                ),
             ]
         },
         generate: |dice, _| {
@@ -69,6 +74,12 @@ fn update_organisation_entry() -> Entry {
             vec![
                 row!(UpdateOrganisation, "OutOfBounds", |args| args.name = text_of_len(201)),
                 row!(UpdateOrganisation, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
+                row!(
+                    UpdateOrganisation,
+                    "AlreadyExists",
+                    |world| run(world, organisation("House")).unwrap(),
+                    |_ask| {}
+                ),
                 row!(UpdateOrganisation, "VersionMismatch", |args| args.expected_version = Some(9)),
             ]
         },

@@ -167,7 +167,7 @@ fn grant_role_entry() -> Entry {
                     GrantRole,
                     "AtCapacity",
                     |world| (1..=3).for_each(|id| {
-                        let _ = run(world, organisation());
+                        let _ = run(world, organisation("Ballet"));
                         run(world, grant(id)).unwrap();
                     }),
                     |_ask| {}

@@ -122,7 +122,7 @@ pub(super) fn base_state() -> Directory {
     let groups = DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: 2 });
     let first = OrganisationId(1);
     let second = OrganisationId(2);
-    let commands = [groups, organisation(), organisation(), create_venue(first), create_venue(second)];
+    let commands = [groups, organisation("Opera"), organisation("Circus"), create_venue(first), create_venue(second)];
     let events = [create_event(first, "Aida"), create_event(first, "Tosca"), schedule(1, 100, 1)];
     let rest = [user(10), user(11), node(1), node(2), node(3), placement_command(1, &[1]), sink("broker")];
     for command in commands.into_iter().chain(events).chain(rest) {
@@ -151,8 +151,8 @@ fn run(directory: &mut Directory, command: DirectoryCommand) -> Result<Outcome, 
     apply_request(directory, None, command)
 }
 
-fn organisation() -> DirectoryCommand {
-    DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: "Opera".into() })
+fn organisation(name: &str) -> DirectoryCommand {
+    DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: name.into() })
 }
 
 fn user(id: u128) -> DirectoryCommand {
