@@ -1,4 +1,4 @@
-//! The unmatched credits of each organisation: `SaveCredits` and `DeleteCredits`.
+//! The unmatched credits of each organisation: `SaveCredits`, `DeleteCredits` and `EraseCredits`.
 //!
 //! A closed credit is kept without its personal data, so that importing its statement again does not reopen it.
 
@@ -82,6 +82,18 @@ impl Credits {
 
         for &line in lines {
             self.remove(organisation, line);
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn erase(&mut self, organisation: OrganisationId, lines: &[u128]) -> Result<Outcome, Refusal> {
+        check_count("lines", lines.len(), CREDITS_BATCH_MAX)?;
+
+        for &line in lines {
+            if let Some(credit) = self.all.get_mut(key(organisation, line)) {
+                credit.is_erased = true;
+                credit.details = None;
+            }
         }
         Ok(Outcome::Done)
     }

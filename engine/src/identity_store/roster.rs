@@ -182,6 +182,7 @@ impl Roster {
             }
             StaffCommand::SaveCredits(organisation, _, credits) => return self.credits.save(*organisation, credits),
             StaffCommand::DeleteCredits(organisation, _, lines) => return self.credits.delete(*organisation, lines),
+            StaffCommand::EraseCredits(organisation, lines) => return self.credits.erase(*organisation, lines),
             StaffCommand::FixAccountGroups => {
                 let common = self.common();
                 let groups = [common.account_groups, context.groups].into_iter().find(|groups| *groups > 0);

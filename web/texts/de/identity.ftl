@@ -330,6 +330,7 @@ privacy-related = Andere Bestellungen haben ähnliche E-Mail-Adressen. Löschen 
 privacy-kept = Diese Daten bleiben erhalten:
 privacy-kept-accounting = Plätze, Beträge und Zahlungsreferenzen, für Ihre Buchhaltung. Name und Anschrift auf einer Rechnung, für 11 Jahre.
 privacy-kept-staff-text = Text, der mit keiner E-Mail-Adresse verknüpft ist: Sperrungen, Kontingentnamen, Nachrichten und das Audit-Log.
+privacy-kept-credits = Nicht zugeordnete Zahlungseingänge, die zu keiner dieser Bestellungen gehören. Deren Absender können Sie unter Finanzen löschen.
 privacy-kept-account = Das Konto der Person, das nur sie selbst schließen kann.
 privacy-kept-suppression = Ein Hashwert der E-Mail-Adresse, falls sie unzustellbar war oder abgemeldet wurde. Er verhindert weitere E-Mails.
 privacy-kept-logs = Die letzten Ereignisse und Zustellprotokolle, die für Wiederholungen nötig sind, bis neuere sie ersetzen.

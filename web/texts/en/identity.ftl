@@ -330,6 +330,7 @@ privacy-related = Other orders have similar email addresses. Delete their data s
 privacy-kept = This data will be retained:
 privacy-kept-accounting = Seats, amounts and payment references, for your accounts. The name and address on an invoice, for 11 years.
 privacy-kept-staff-text = Text that isn’t linked to an email address: holds, allocation names, messages and the audit log.
+privacy-kept-credits = Unmatched credits that belong to none of these orders. You can erase their payers under Finance.
 privacy-kept-account = The customer’s account, which only they can close.
 privacy-kept-suppression = A hash of the email address if it bounced or was unsubscribed, to prevent further emails.
 privacy-kept-logs = Recent events and delivery logs, which retries need, until newer ones replace them.

@@ -67,6 +67,18 @@ fn closed_or_erased_credit_has_no_personal_data() {
 }
 
 #[test]
+fn erasure_outlasts_a_job_that_read_the_credit_before() {
+    let mut harness = locked();
+    harness.staff(save([unmatched_credit(1), unmatched_credit(2)])).unwrap();
+    harness.staff(StaffCommand::EraseCredits(OrganisationId(2), vec![2])).unwrap();
+    harness.staff(StaffCommand::EraseCredits(ORGANISATION, vec![1, 9])).unwrap();
+    let wanted = [UnmatchedCredit { is_erased: true, details: None, ..unmatched_credit(1) }, unmatched_credit(2)];
+    assert_eq!(page(&harness, true, None).credits, wanted);
+    harness.staff(save([unmatched_credit(1)])).unwrap();
+    assert_eq!(page(&harness, true, None).credits, wanted);
+}
+
+#[test]
 fn ended_job_changes_no_credit() {
     let mut harness = locked();
     harness.submit(DirectoryCommand::FinishJob(FinishJob { organisation: ORGANISATION, job: JOB })).unwrap();

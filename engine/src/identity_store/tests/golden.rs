@@ -101,7 +101,7 @@ let erasure = Erasure::Account(user);
             PutOperatorKey(private.clone(), public), RotateKeys(key_rotation(7, Some(Millis(8)))),
             Resume(PausedActivity::Email), RecordUnmatchedPayment(organisation, unmatched_payment()), ResolveUnmatchedPayment(organisation, 7),
             SetSuppressed(Suppression::Bounced(exact), true), AnnounceKeyReview(organisation, at),
-            SaveCredits(organisation, 7, vec![unmatched_credit(8)]), DeleteCredits(organisation, 7, vec![8]),
+            SaveCredits(organisation, 7, vec![unmatched_credit(8)]), DeleteCredits(organisation, 7, vec![8]), EraseCredits(organisation, vec![8]),
         ]) },
         { use StaffQuery::*; format_all_variants([
             AccountGroups, Keys, OperatorKey, OperatorSession(7), Team(organisation), Excerpt(organisation, Some(user), Some(7)), Memberships(user),

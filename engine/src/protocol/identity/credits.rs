@@ -35,7 +35,7 @@ pub struct UnmatchedCredit {
     pub reason: String,
     /// Whether the statement named no currency.
     pub is_currency_assumed: bool,
-    /// Whether staff have erased `details`.
+    /// Whether `details` were erased: by staff, with an order, or after the retention period.
     pub is_erased: bool,
     /// The personal data. It is stored only while the credit is open and not erased.
     pub details: Option<CreditDetails>,

@@ -257,13 +257,15 @@ pub enum StaffCommand {
     SaveCredits(OrganisationId, u64, Vec<crate::UnmatchedCredit>),
     /// Deletes the credits of up to 200 lines, within a job like `SaveCredits`. Idempotent.
     DeleteCredits(OrganisationId, u64, Vec<u128>),
+    /// Erases the personal data of the credits of up to 200 lines. It needs no job, because no `SaveCredits` undoes it.
+    EraseCredits(OrganisationId, Vec<u128>),
 }
 
 impl StaffCommand {
     /// The level that introduced the command.
     pub(crate) fn level(&self) -> crate::Level {
         match self {
-            Self::SaveCredits(..) | Self::DeleteCredits(..) => 7,
+            Self::SaveCredits(..) | Self::DeleteCredits(..) | Self::EraseCredits(..) => 7,
             Self::AnnounceKeyReview(..) | Self::Team(_, _, TeamChange::RemoveKeepingKeys(_)) => 7,
             Self::Resume(_)
             | Self::SetSuppressed(..)

@@ -2,6 +2,7 @@
 
 mod account;
 pub(super) mod address_records;
+mod credit_erasure;
 mod external_logins;
 mod factor_reset;
 pub(super) mod privacy;

@@ -1,5 +1,6 @@
 //! Erasure of personal data (GDPR), on request and when the retention period after a show ends.
 
+use super::credit_erasure::{erase_credits_of_orders, erase_expired_credits};
 use super::service::AccountService;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::validation;
@@ -85,7 +86,7 @@ pub(crate) struct ErasureProgress {
 
 impl AccountService {
     /// Erases the name and email address from all orders, waitlist entries, queue contacts and ticket transfers with
-    /// `email` at the caller's organisation. Any gateway finishes the remainder.
+    /// `email` at the caller's organisation, and the payers of those orders' unmatched credits. Any gateway finishes the remainder.
     pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<ErasureProgress, ServiceError> {
         let erasure = Erasure::Orders(
             caller.require_scope(Scope::Privacy)?.organisation()?,
@@ -189,6 +190,12 @@ impl AccountService {
     ) -> Result<ErasureProgress, ServiceError> {
         let ShardResponses { answers, mut is_complete } =
             self.sessions.query_identity_shards(GetAddressOrders(address), Consistency::Linearizable).await?;
+        // The clock of this gateway may be a little behind log time.
+        let until = at + Millis::from_secs(2);
+        // The credits go first, because an erased order is no longer found by its address.
+        let orders = answers.iter().flat_map(|(_, orders)| orders).filter(|(order, _)| order.placed_at <= until);
+        let orders: BTreeSet<_> = orders.map(|(order, _)| order.order).collect();
+        erase_credits_of_orders(self, organisation, &orders).await?;
         let with_orders = answers.into_iter().filter(|(_, orders)| !orders.is_empty());
         let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
         for (group, records) in
@@ -205,10 +212,8 @@ impl AccountService {
         let is_delayed = !is_complete;
         for group in groups {
             loop {
-                // The clock of this gateway may be a little behind log time.
-                let batch = self
-                    .send_erasure_batch(group, IdentityCommand::Erase(organisation, address, at + Millis::from_secs(2)))
-                    .await?;
+                let batch =
+                    self.send_erasure_batch(group, IdentityCommand::Erase(organisation, address, until)).await?;
                 all += batch.count;
                 if batch.count == 0 || batch.is_complete {
                     is_complete &= batch.is_complete;
@@ -257,6 +262,9 @@ impl AccountService {
             .into_iter()
             .filter_map(|(organisation, it)| Some((organisation, it.retention_months?)))
             .collect();
+        for (&organisation, &months) in &months {
+            result = result.and(erase_expired_credits(self, organisation, months).await);
+        }
         let ShardResponses { answers, .. } = self
             .sessions
             .query_identity_shards(GetUnforgotten(months.keys().copied().collect()), Consistency::AppliedMin(0))

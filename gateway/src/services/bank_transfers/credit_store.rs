@@ -7,16 +7,16 @@
 //! [`reconcile`]: BankTransferService::reconcile_credits
 
 use super::booking_lock::BookingLock;
-use super::line_bookings::{Booking, Orders, booked_amount, is_booked, line_id_of, rest_id, settled_amount};
+use super::line_bookings::{Booking, Orders, booked_amount, is_booked, rest_id, settled_amount};
 use super::service::BankTransferService;
 use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
+use crate::services::context::credits::{line_id_of, load_open_credits};
 use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    CREDITS_BATCH_MAX, GetCreditPage, GetCredits, Money, OrganisationId, Refusal, RequestId, StaffCommand,
-    UnmatchedCredit,
+    CREDITS_BATCH_MAX, GetCredits, Money, OrganisationId, Refusal, RequestId, StaffCommand, UnmatchedCredit,
 };
 
 /// A stored credit with the transfers that were booked from its line.
@@ -194,26 +194,9 @@ impl BankTransferService {
         self.save_credits(lock, &changed).await
     }
 
-    /// All of an organisation's open credits, whose number the engine limits.
-    pub(super) async fn load_open_credits(
-        &self,
-        organisation: OrganisationId,
-    ) -> Result<Vec<UnmatchedCredit>, ServiceError> {
-        let mut credits = Vec::<UnmatchedCredit>::new();
-        let mut has_more = self.stores_credits().await?;
-        while has_more {
-            let after = credits.last().map(|credit| (credit.day, credit.line));
-            let query = GetCreditPage { organisation, is_open: true, after, limit: CREDITS_BATCH_MAX as u32 };
-            let page = self.ctx.cluster.read(query).await?;
-            has_more = page.has_more;
-            credits.extend(page.credits);
-        }
-        Ok(credits)
-    }
-
     /// Reconciles every open credit, after a request was interrupted.
     pub(super) async fn reconcile_open_credits(&self, lock: BookingLock) -> Result<(), ServiceError> {
-        for batch in self.load_open_credits(lock.organisation).await?.chunks(CREDITS_BATCH_MAX) {
+        for batch in load_open_credits(&self.ctx, lock.organisation).await?.chunks(CREDITS_BATCH_MAX) {
             self.reconcile_credits(lock, batch.to_vec(), &BTreeSet::new()).await?;
         }
         Ok(())

@@ -5,6 +5,7 @@ use super::credit_store::bank_day;
 use super::service::BankTransferService;
 use super::statement_matching::ReviewReason;
 use crate::common::error::ServiceError;
+use crate::services::context::credits::load_open_credits;
 use std::collections::BTreeMap;
 use vestibule_engine::{Money, UnmatchedCredit, plain};
 use vestibule_payments::bank::statement::{Entry, EntryKind};
@@ -31,7 +32,7 @@ impl BankTransferService {
             return Ok(());
         }
         let reason = ReviewReason::Reversed.as_str();
-        let mut credits = self.load_open_credits(lock.organisation).await?;
+        let mut credits = load_open_credits(&self.ctx, lock.organisation).await?;
         credits.retain(|credit| {
             let mut equal = debits.get(&credit.amount).into_iter().flatten();
             credit.reason != reason && equal.any(|debit| may_take_back(debit, credit))

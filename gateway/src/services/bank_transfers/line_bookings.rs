@@ -7,6 +7,7 @@ use super::service::BankTransferService;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::digest;
+use crate::services::context::credits::LINE_PREFIX;
 use crate::services::payments::card_payments::payment_id;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +21,6 @@ use vestibule_engine::{
 pub(super) const CONCURRENCY: usize = 16;
 /// The maximum number of orders that one line can pay.
 pub(crate) const SHARES_MAX: usize = 20;
-const LINE_PREFIX: &str = "line_";
 
 /// A transfer that was booked from a line.
 #[derive(Debug, Clone)]
@@ -45,11 +45,6 @@ pub(super) type Orders = BTreeMap<OrderId, Option<MoneyView>>;
 
 pub(super) fn line_id(organisation: OrganisationId, checksum: &str) -> String {
     format!("{LINE_PREFIX}{}", hex(&digest(&[&organisation.0.to_be_bytes(), checksum.as_bytes()])[..16]))
-}
-
-/// The id of the line whose credit is stored under this key.
-pub(crate) fn line_id_of(key: u128) -> String {
-    format!("{LINE_PREFIX}{key:032x}")
 }
 
 /// The key under which a line's credit is stored. `id` is any id of the line, or the reference of one of its transfers.

@@ -3,12 +3,13 @@
 
 use super::booking_lock::BookingLock;
 use super::credit_store::new_credit;
-use super::line_bookings::{CONCURRENCY, Orders, booked_amount, is_transfer, line_id_of, line_key};
+use super::line_bookings::{CONCURRENCY, Orders, booked_amount, is_transfer, line_key};
 use super::payer_memo::payer_of_memo;
 use super::service::BankTransferService;
 use super::statement_matching::ReviewReason;
 use crate::common::error::ServiceError;
 use crate::common::time_zones;
+use crate::services::context::credits::line_id_of;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;

@@ -2,10 +2,11 @@
 
 use super::booking_lock::BookingLock;
 use super::credit_store::Credit;
-use super::line_bookings::{line_id_of, line_key};
+use super::line_bookings::line_key;
 use super::service::BankTransferService;
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::services::context::credits::line_id_of;
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::statements::CreditAction;

@@ -2,6 +2,7 @@
 
 pub(super) mod buyer_state_cache;
 pub(super) mod calendar;
+pub(super) mod credits;
 pub(super) mod documents;
 mod due_groups;
 mod groups_cache;

@@ -154,6 +154,34 @@ async fn erased_credit_keeps_its_amount_and_deleted_one_can_be_imported_again() 
 }
 
 #[tokio::test(start_paused = true)]
+async fn erasure_by_address_reaches_the_credits_of_its_orders() {
+    let (shop, [(order, one), (_, other)]) = shop().await;
+    import(&shop, "", &unknown(75)).await;
+    // This credit names two orders. It is not booked, because it does not pay both.
+    import(&shop, "", &format!("{HEAD}20.11.2026;Ann Doe;{one} {other};60\n")).await;
+    assign(&shop, &order, &first(&shop).await, 5_000).await.expect(StatusCode::OK);
+    import(&shop, "", &format!("{HEAD}18.11.2026;Di Roe;Rent;10\n")).await;
+    assert_eq!(open(&shop).await, ["1000 Di Roe", "2500 Cy Doe", "6000 Ann Doe"]);
+
+    let admin = shop.world.organizer().await;
+    shop.world.ok(&admin, "POST /erasures", json!({"email": "ann@example.org"})).await;
+    import(&shop, "", &unknown(75)).await;
+    assert_eq!(open(&shop).await, ["1000 Di Roe", "2500 null", "6000 null"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn retention_period_erases_the_payers_of_old_credits() {
+    let (shop, _) = shop().await;
+    import(&shop, "", &format!("{HEAD}19.08.2026;Cy Doe;Rent;10\n20.08.2026;Di Roe;Rent;20\n")).await;
+    shop.world.gateway.forget_due().await.unwrap();
+    assert_eq!(open(&shop).await, ["1000 Cy Doe", "2000 Di Roe"], "the organisation has set no retention period");
+
+    shop.world.ok(&shop.world.organizer().await, "POST /retention", json!({"months": 3})).await;
+    shop.world.gateway.forget_due().await.unwrap();
+    assert_eq!(open(&shop).await, ["1000 null", "2000 Di Roe"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn page_dismisses_and_reopens_the_selected_credits() {
     let (shop, _) = shop().await;
     import(&shop, "", &unknown(75)).await;

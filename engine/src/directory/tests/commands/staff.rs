@@ -81,6 +81,7 @@ fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand
             let credit = UnmatchedCredit { is_open: id == 0, is_erased: dice.one_in(4), ..unmatched_credit(line) };
             return staff(match dice.below(4) {
                 0 => StaffCommand::DeleteCredits(job.organisation, number, vec![line]),
+                1 if id == 0 => StaffCommand::EraseCredits(job.organisation, vec![line]),
                 _ => StaffCommand::SaveCredits(job.organisation, number, vec![credit]),
             });
         }
