@@ -20,12 +20,17 @@ export class AccessibilityPrompt {
     return this.switch?.checked ?? false;
   }
 
+  /** Whether accessible seats are reserved, and the buyer has not confirmed the need. */
+  get isRequired() {
+    return !this.isOn && this.switch?.dataset.needed !== undefined;
+  }
+
   /**
    * Returns the prompt for the caller to insert, or null if none is needed.
    * @param {(isNeeded: boolean) => void} onAnswer
    */
   ask(onAnswer) {
-    if (this.isOn || this.switch?.dataset.needed === undefined) return null;
+    if (!this.isRequired) return null;
     [this.onAnswer, this.asker] = [onAnswer, null];
     this.question.hidden = false;
     return this.question;

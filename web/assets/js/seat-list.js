@@ -79,15 +79,15 @@ export class SeatList {
       const named = own.filter((row) => venue.rows[row] === part.dataset.row);
       if (!named.some((row) => rows.has(row))) continue;
       const { free, together, categories } = this.countRows(named);
-      part.hidden = (!free && !part.querySelector("input:checked")) || (this.only >= 0 && !categories.has(this.only));
+      part.hidden = (!categories.size && !part.querySelector("input:checked")) || (this.only >= 0 && !categories.has(this.only));
       const words = one("[data-free]", part);
-      if (words) words.textContent = text(together > 1 ? "free" : "section-free", { free, together });
+      if (words) words.textContent = together > 1 ? text("free", { free, together }) : freeSeats({ free, categories });
     }
     const words = one(":scope > h2 [data-free]", element);
-    if (words) words.textContent = text("section-free", { free: this.countRows(own).free });
+    if (words) words.textContent = freeSeats(this.countRows(own));
   }
 
-  /** @param {number[]} rows */
+  /** Reserved seats count only for `categories`, so that their row stays listed. @param {number[]} rows */
   countRows(rows) {
     const venue = /** @type {Venue} */ (this.venue);
     let [free, together, run] = [0, 0, 0];
@@ -96,8 +96,8 @@ export class SeatList {
     for (const row of rows) {
       run = 0;
       for (let seat = venue.rowStart[row]; seat < venue.rowStart[row + 1]; seat += 1) {
-        const isFree = venue.state[seat] === FREE;
-        if (isFree) categories.add(venue.category[seat]);
+        const isFree = venue.isAvailable(seat);
+        if (venue.state[seat] === FREE) categories.add(venue.category[seat]);
         free += Number(isFree);
         run = isFree ? run + 1 : 0;
         together = Math.max(together, run);
@@ -106,4 +106,9 @@ export class SeatList {
     }
     return { free, together, categories };
   }
+}
+
+/** The number of available seats, or a note if only reserved ones are free. @param {{free: number, categories: Set<number>}} counts */
+function freeSeats({ free, categories }) {
+  return !free && categories.size ? text("section-reserved") : text("section-free", { free });
 }

@@ -110,6 +110,7 @@ function tick(id, box) {
 
 /** Shows the choice everywhere. */
 function show() {
+  if (venue) venue.reservesAccessible = need.isRequired;
   list.show(basket.chosen);
   view.show();
   one("#one-more")?.toggleAttribute("hidden", basket.held.size === 0 || basket.count >= Number(limit));

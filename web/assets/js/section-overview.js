@@ -2,7 +2,6 @@
 
 import { lineOffset } from "./map-labels.js";
 import { css } from "./seat-painter.js";
-import { FREE } from "./venue.js";
 
 /** @typedef {import("./polygon.js").Point} Point */
 /** @typedef {import("./seat-painter.js").Colour} Colour */
@@ -59,13 +58,13 @@ export class SectionOverview {
     this.shapes.forEach((shape, index) => this.label(shape, this.prices[bands[index]]?.labels ?? [], inks[index]));
   }
 
-  /** The category of the cheapest free seat that the price filter admits; -1 if there is none. @param {number[]} seats */
+  /** The category of the cheapest available seat that the price filter admits; -1 if there is none. @param {number[]} seats */
   cheapestBand(seats) {
     const { venue, painter: { only } } = this.map;
     let [band, lowest] = [-1, Infinity];
     for (const seat of seats) {
       const [category, amount] = [venue.category[seat], this.prices[venue.category[seat]]?.amount ?? 0];
-      if (amount < lowest && venue.state[seat] === FREE && (!only || only.has(category))) [band, lowest] = [category, amount];
+      if (amount < lowest && venue.isAvailable(seat) && (!only || only.has(category))) [band, lowest] = [category, amount];
     }
     return band;
   }

@@ -48,6 +48,7 @@ export class Venue {
   /** @param {Plan} plan @param {Iterable<number>} [opened] blocked seats that this visitor's code opens */
   constructor(plan, opened) {
     this.opened = new Set(opened);
+    this.reservesAccessible = false; // whether this visitor has yet to confirm the need for accessible seats
     this.version = plan.version;
     this.categories = plan.categories;
     this.x = Float32Array.from(plan.x);
@@ -186,6 +187,11 @@ export class Venue {
   /** The state of a seat for this visitor, whose code may open blocked seats. @param {number} seat @param {number} state */
   seen(seat, state) {
     return state === BLOCKED && this.opened.has(seat) ? FREE : state;
+  }
+
+  /** Whether a seat is free, and not reserved for buyers who need it. @param {number} seat */
+  isAvailable(seat) {
+    return this.state[seat] === FREE && !(this.reservesAccessible && this.flags[seat] & (WHEELCHAIR | COMPANION));
   }
 
   /** The visitor's code opens these seats too, which are free now. @param {number[]} seats */

@@ -448,7 +448,7 @@ pub(crate) fn seats(hold: Option<Hold>) -> Seats {
         };
         Row { seats: (1..=28).map(seat).collect(), name: name.clone() }
     };
-    let section = |name: &str, free| SectionLink { name: name.to_owned(), free };
+    let section = |name: &str, free| SectionLink { name: name.to_owned(), free, reserved: 0 };
     Seats {
         show: show(),
         venue: "venue_1".to_owned(),
@@ -485,7 +485,9 @@ fn arena() -> Seats {
     let long = Row { name: "long".to_owned(), seats: (0..2_000).map(|number| seat(0, number)).collect() };
     let standing = Area { name: "Standing".to_owned(), price: 3, free: 5_000 };
     Seats {
-        sections: (1..=150).map(|block| SectionLink { name: format!("Block {block}"), free: 400 }).collect(),
+        sections: (1..=150)
+            .map(|block| SectionLink { name: format!("Block {block}"), free: 400, reserved: 0 })
+            .collect(),
         open: Some(OpenSection::new("Block 112", 19, std::iter::once(long).chain(rows))),
         areas: vec![standing, Area { name: "Pit & bar".to_owned(), price: 9, free: 0 }],
         best: BestForm { quantity: 4, section: "Block 3".to_owned(), category: "Circle".to_owned(), accessible: true },

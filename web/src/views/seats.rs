@@ -124,7 +124,10 @@ pub enum Code {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SectionLink {
     pub name: String,
+    /// The free seats, without the reserved ones.
     pub free: u32,
+    /// The free wheelchair spaces and companion seats whose need the visitor has yet to confirm.
+    pub reserved: u32,
 }
 
 /// A section with its rows, or as many of them as fit on a page.

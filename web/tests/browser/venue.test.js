@@ -45,6 +45,14 @@ await test("seat states decode from the bit-packed, delta and full formats", () 
   equal([...venue.state], Array(5).fill(FREE));
 });
 
+await test("a free wheelchair space is not available while it is reserved", () => {
+  const venue = new Venue(fromCompact(COMPACT));
+  venue.state.fill(FREE);
+  equal([venue.isAvailable(0), venue.isAvailable(1)], [true, true]);
+  venue.reservesAccessible = true;
+  equal([venue.isAvailable(0), venue.isAvailable(1)], [false, true]);
+});
+
 await test("an access code unlocks only its own blocked seats", () => {
   const venue = new Venue(fromCompact(COMPACT), [1, 2]);
   venue.applyUpdate({ history: "aa", sequence: 7, states: btoa(String.fromCharCode(0b11_11_11_11, 3)) });

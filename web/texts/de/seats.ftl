@@ -114,6 +114,7 @@ sections-other = Andere Bereiche
 sections-before = Vorherige Bereiche
 sections-after = Weitere Bereiche
 section-free = { $free } frei
+section-reserved = Nur Rollstuhl- und Begleitplätze
 section-full = Hier ist gerade nichts frei. Bitte versuchen Sie es in einem anderen Bereich.
 row = Reihe{"\u00A0"}{ $row }
 row-free = { $free } frei, bis zu { $together } nebeneinander

@@ -114,6 +114,7 @@ sections-other = Other sections
 sections-before = Previous sections
 sections-after = More sections
 section-free = { $free } available
+section-reserved = Only for wheelchair users and companions
 section-full = Nothing is available here right now. Please try another section.
 row = Row{"\u00A0"}{ $row }
 row-free = { $free } available, up to { $together } together

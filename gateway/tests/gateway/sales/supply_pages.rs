@@ -82,6 +82,34 @@ async fn reserved_wheelchair_spaces_are_not_counted_as_available() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn seat_page_counts_reserved_seats_only_for_buyers_who_need_them() {
+    let world = World::new().with_public_url(ORIGIN);
+    let mut hall = venue();
+    hall["areas"] = json!([]);
+    let zones = &mut hall["plan"]["zones"];
+    zones[0]["rows"][0]["seats"][0]["x-vestibule"] = json!({"wheelchair": true});
+    zones[0]["rows"][0]["seats"][1]["x-vestibule"] = json!({"companion": true});
+    for seat in zones[1]["rows"][0]["seats"].as_array_mut().unwrap() {
+        seat["x-vestibule"] = json!({"wheelchair": true});
+    }
+    let path = path_of(&world.showtime_in(hall, json!({"method": "passthrough", "opensAt": OPEN_NOW})).await);
+    let mut ann = Browser::new(&world);
+    let parts = ["data-free>4 available<", "data-free>1 available<", r#"class="count">0<"#];
+    assert_contains_all(&ann.open(&path).await.html, &parts);
+    let parts = [r#"<details data-row="A">"#, "data-free>Only for wheelchair users and companions<"];
+    assert_contains_all(&ann.open(&format!("{path}?section=Circle")).await.html, &parts);
+    let parts = ["data-free>6 available<", r#"class="count">4<"#];
+    assert_contains_all(&ann.open(&format!("{path}?accessible=true")).await.html, &parts);
+
+    let seats = ["A-3", "B-1", "B-2", "B-3"].map(|seat| format!("Stalls-{seat}"));
+    let block = json!({"seats": seats, "reason": "Stage"});
+    world.ok(&world.organizer().await, &format!("POST {path}/blocks"), block).await;
+    world.advance(5 * SECOND).await;
+    let page = ann.open(&path).await;
+    assert!(page.contains("Only wheelchair spaces") && !page.contains(r#"id="all-taken""#), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
 async fn wheelchair_space_is_requested_and_offered_while_the_waitlist_is_off() {
     let world = World::new().with_public_url(ORIGIN);
     let mut hall = venue();

@@ -14,7 +14,10 @@ const SEARCH_PARAMS: [&str; 4] = ["quantity=", "in=", "category=", "accessible="
 #[derive(Serialize)]
 struct ListedRow<'a> {
     name: &'a str,
+    /// The free seats, without the reserved ones.
     free: usize,
+    /// The free wheelchair spaces and companion seats whose need the visitor has yet to confirm.
+    reserved: usize,
     /// The largest number of free seats side by side.
     together: usize,
     mine: bool,
@@ -54,6 +57,7 @@ struct Sections<'a> {
     after: Option<String>,
     /// The number of free seats in the selected section.
     free: u32,
+    reserved: u32,
     rows_before: Option<String>,
     rows_after: Option<String>,
 }
@@ -83,10 +87,12 @@ pub(super) fn to_value(view: &Seats, path: &str) -> Value {
         before: first.checked_sub(1).and_then(|before| view.sections.get(before)).map(|section| link(&section.name, 0)),
         after: view.sections.get(first + SECTIONS_SHOWN).map(|section| link(&section.name, 0)),
         free: view.sections.get(at).map_or(0, |section| section.free),
+        reserved: view.sections.get(at).map_or(0, |section| section.reserved),
         rows_before: (open.first > 0).then(|| link(&open.name, open.first.saturating_sub(open.rows.len()))),
         rows_after: open.next.map(|next| link(&open.name, next)),
     };
-    let rows: Vec<_> = open.rows.iter().map(list_row).collect();
+    let reserves_accessible = view.asks_need && !view.best.accessible;
+    let rows: Vec<_> = open.rows.iter().map(|row| list_row(row, reserves_accessible)).collect();
     let marks: BTreeSet<_> = open.rows.iter().flat_map(|row| &row.seats).flat_map(|seat| &seat.marks).collect();
     context! {
         marks => Serde(marks), rows => Serde(rows), sections => Serde(sections),
@@ -96,18 +102,22 @@ pub(super) fn to_value(view: &Seats, path: &str) -> Value {
 
 impl Sections<'_> {
     fn none() -> Self {
-        Self { links: Vec::new(), before: None, after: None, free: 0, rows_before: None, rows_after: None }
+        Self { links: Vec::new(), before: None, after: None, free: 0, reserved: 0, rows_before: None, rows_after: None }
     }
 }
 
-fn list_row(row: &Row) -> ListedRow<'_> {
+fn list_row(row: &Row, reserves_accessible: bool) -> ListedRow<'_> {
     let mut free = 0;
+    let mut reserved = 0;
     let mut together = 0;
     let mut run = 0;
     let mut prices = Vec::new();
     let mut seats = Vec::with_capacity(row.seats.len());
     for (index, seat) in row.seats.iter().enumerate() {
-        let is_free = seat.state == SeatState::Free;
+        let is_accessible = seat.marks.iter().any(|mark| matches!(mark, SeatMark::Wheelchair | SeatMark::Companion));
+        let is_reserved = seat.state == SeatState::Free && is_accessible && reserves_accessible;
+        let is_free = seat.state == SeatState::Free && !is_reserved;
+        reserved += usize::from(is_reserved);
         free += usize::from(is_free);
         run = if is_free { run + 1 } else { 0 };
         together = together.max(run);
@@ -137,7 +147,18 @@ fn list_row(row: &Row) -> ListedRow<'_> {
         _ => Some("some"),
     };
     let has_several_prices = row.seats.windows(2).any(|two| two[0].price != two[1].price);
-    ListedRow { name: &row.name, free, together, mine, has_space, restricted, has_several_prices, prices, seats }
+    ListedRow {
+        name: &row.name,
+        free,
+        reserved,
+        together,
+        mine,
+        has_space,
+        restricted,
+        has_several_prices,
+        prices,
+        seats,
+    }
 }
 
 /// Percent-encodes a query value.

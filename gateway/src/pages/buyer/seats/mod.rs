@@ -40,8 +40,15 @@ pub(super) async fn view(
             *state = State::Available as u8;
         }
     }
+    let asks_need = app.sales.requires_accessibility_confirmation(&context.showtime).await?;
     let status = &context.status.view;
     let layout = &context.showtime.layout;
+    let ticket = context.standing.ticket.as_ref();
+    let in_hold = held.map_or(0, |hold| crate::services::quantity(&hold.places));
+    let allowance = date_allowance(&context.status, &context.standing);
+    let max_seats = status.sale.seats_per_hold_max.min(allowance.left() + in_hold);
+    let best = preferences::search_form(context, query, refused, max_seats);
+    let reserves_accessible = asks_need && !best.accessible;
 
     let mut sections = Vec::<SectionLink>::with_capacity(layout.map.sections.len());
     let mut first = 0;
@@ -54,15 +61,26 @@ pub(super) async fn view(
     for section in &layout.display_map.sections {
         let count = section.rows.iter().map(|row| row.seats.len()).sum::<usize>();
         let states = seats.states.get(first..first + count).unwrap_or_default();
-        let free = states.iter().filter(|&&state| state == State::Available as u8).count();
+        let is_free = |state: &u8| *state == State::Available as u8;
+        let mut reserved = 0;
+        if reserves_accessible {
+            let from = layout.accessible.partition_point(|seat| (seat.0 as usize) < first);
+            let own = layout.accessible[from..].iter().map_while(|seat| states.get(seat.0 as usize - first));
+            reserved = own.filter(|state| is_free(state)).count() as u32;
+        }
+        let free = states.iter().filter(|state| is_free(state)).count() as u32 - reserved;
         match sections.iter_mut().take_while(|_| section.is_appended()).find(|it| it.name == section.name) {
-            Some(known) => known.free += free as u32,
-            None => sections.push(SectionLink { name: section.name.clone(), free: free as u32 }),
+            Some(known) => {
+                known.free += free;
+                known.reserved += reserved;
+            }
+            None => sections.push(SectionLink { name: section.name.clone(), free, reserved }),
         }
         first += count;
     }
     // Prefer the wanted section, or else the first one with free seats.
-    let open = sections.iter().find(|it| wanted.map_or(it.free > 0, |name| it.name == name)).or(sections.first());
+    let open = sections.iter().find(|it| wanted.map_or(it.free > 0, |name| it.name == name));
+    let open = open.or_else(|| sections.iter().find(|it| it.reserved > 0)).or(sections.first());
     let open = open.map(|section| {
         // Seats that a correction has added are listed with their row.
         let mut rows: Vec<Vec<RowOfSeats<'_>>> = Vec::new();
@@ -91,11 +109,6 @@ pub(super) async fn view(
         price: usize::from(area.category.0),
         free: counts.available(),
     });
-    let ticket = context.standing.ticket.as_ref();
-    let in_hold = held.map_or(0, |hold| crate::services::quantity(&hold.places));
-    let allowance = date_allowance(&context.status, &context.standing);
-    let max_seats = status.sale.seats_per_hold_max.min(allowance.left() + in_hold);
-    let best = preferences::search_form(context, query, refused, max_seats);
     let is_listed = |seat: &SeatId| {
         let section = layout.index.row_of(*seat).and_then(|row| layout.map.sections.get(row.section as usize));
         section.zip(open.as_ref()).is_some_and(|(section, open)| section.name == open.name)
@@ -121,7 +134,7 @@ pub(super) async fn view(
             None => views::Code::Useless,
         },
         opened: context.channel_seats.iter().map(|seat| seat.0).collect(),
-        asks_need: app.sales.requires_accessibility_confirmation(&context.showtime).await?,
+        asks_need,
         wishes: search_query(&best),
         best,
         hold: held.map(|hold| hold_view(context, hold, &context.status.sale.prices)),
