@@ -10,6 +10,7 @@ mod damaged;
 mod frozen;
 mod killed;
 mod membership;
+mod memory;
 mod partition;
 mod power_cut;
 mod receivers;

@@ -1,7 +1,7 @@
 //! Scales out a cluster, and removes all its original nodes during a sale.
 
 use crate::buyers::Crowd;
-use crate::membership::{remove, run_ctl, voter_group_count};
+use crate::membership::{assert_has_share, remove, run_ctl, voter_group_count};
 use crate::support::{Cluster, Origin, PROGRAM, eventually, group_of, run_serially};
 use std::path::Path;
 use std::time::Duration;
@@ -33,11 +33,7 @@ fn cluster_scales_out_during_a_sale() {
     }
     let advice = cluster.ctl(&["status"]).output().expect("the binary runs").stdout;
     let advice = String::from_utf8_lossy(&advice);
-    assert!(
-        advice.contains("2 of the 3 groups, too few to keep all 6 nodes busy")
-            && advice.contains("no group uses node 6"),
-        "{advice}"
-    );
+    assert!(advice.contains("2 of the 3 groups, too few to keep all 6 nodes busy"), "{advice}");
     assert_eq!(run_ctl(&cluster, &["groups", "12"])["count"], 12);
     gaps.push(("more nodes and groups", crowd.take_longest_wait()));
 
@@ -48,7 +44,9 @@ fn cluster_scales_out_during_a_sale() {
     let newcomers = Crowd::start(&cluster, &second);
     newcomers.take_longest_wait();
     crowd.take_longest_wait();
+    // The controller may have begun by itself. The command waits until it has finished.
     run_ctl(&cluster, &["rebalance"]);
+    (1..=6).for_each(|id| assert_has_share(&cluster, id));
     gaps.push(("rebalance", crowd.take_longest_wait().max(newcomers.take_longest_wait())));
     // Running gateways keep using the node addresses that they have discovered.
     cluster.use_seeds_from(4);

@@ -48,10 +48,15 @@ pub(crate) fn create(showtime: ShowtimeId, seat_map: Arc<SeatMap>) -> CreateShow
 
 /// Creates a showtime without a queue in `group`.
 pub(crate) async fn open_showtime(cluster: &dyn Cluster, group: GroupId) -> ShowtimeId {
+    open_showtime_with(cluster, group, layout()).await
+}
+
+/// Like [`open_showtime`], with another layout.
+pub(crate) async fn open_showtime_with(cluster: &dyn Cluster, group: GroupId, layout: Arc<SeatMap>) -> ShowtimeId {
     // Start far above the ids that the directory assigns.
     static NEXT: AtomicU64 = AtomicU64::new(1_000_000);
     let showtime = ShowtimeId::new(group, NEXT.fetch_add(1, Ordering::Relaxed));
-    let command = ShardCommand::CreateShowtime(create(showtime, layout()));
+    let command = ShardCommand::CreateShowtime(create(showtime, layout));
     let envelope = Envelope { request: Some(next_request()), command };
     let (reply, _) = cluster.propose::<Shard>(group, &envelope, TIMEOUT).await.expect("the group answers");
     reply.result.expect("the showtime is new");

@@ -5,6 +5,7 @@ mod archive;
 mod arrivals;
 mod ballot;
 mod buyers;
+mod chart;
 mod check_in;
 mod crowd;
 mod disk_use;
@@ -12,6 +13,7 @@ mod failover;
 mod full_sale;
 mod gateway;
 mod growth;
+mod hold_cost;
 mod holds;
 mod http;
 mod idle;
@@ -82,7 +84,9 @@ enum Benchmark {
     Night(full_sale::Sizes),
     /// Memory and time at ten times the usual size.
     Growth(growth::Sizes),
-    /// CPU time of a hold, a join and a status request as nodes are added.
+    /// Processor time and network bytes of a hold over HTTP, and the cost of an idle node.
+    HoldCost(hold_cost::Sizes),
+    /// The rate of holds while a cluster of capped nodes grows from three to nine.
     Scale(scale::Sizes),
     /// Overhead of a relay on a sale, with unreliable receivers.
     Relay(relay::Sizes),
@@ -136,6 +140,7 @@ async fn main() {
             Benchmark::SignIns(sizes) => sign_ins::run(&sizes).await,
             Benchmark::Night(sizes) => full_sale::run(&sizes).await,
             Benchmark::Growth(sizes) => growth::run(&sizes).await,
+            Benchmark::HoldCost(sizes) => hold_cost::run(&sizes).await,
             Benchmark::Scale(sizes) => scale::run(&sizes).await,
             Benchmark::Relay(sizes) => relay::run(&sizes).await,
             Benchmark::CheckIn(sizes) => check_in::run(&sizes).await,

@@ -15,7 +15,7 @@ use vestibule_raft::seams::TcpConnector;
 
 /// The timeout for every wait.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
-/// The default cluster size, and the number of voters per group.
+/// The initial cluster size, and the number of voters per group.
 pub(crate) const NODES: usize = 3;
 
 /// A directory on the disk that holds the build, since `/tmp` is memory on some machines.
@@ -58,6 +58,18 @@ pub(crate) fn capture_output(command: &mut Command) -> String {
     String::from_utf8(output.stdout).expect("text").trim().to_owned()
 }
 
+fn with_log_filter(mut command: Command) -> Command {
+    command.env("VESTIBULE_LOG", std::env::var("VESTIBULE_LOG").unwrap_or("error,openraft=off".to_owned()));
+    command
+}
+
+/// Distinct, unused loopback addresses.
+fn free_addresses(count: usize) -> Vec<SocketAddr> {
+    let held: Vec<TcpListener> =
+        (0..count).map(|_| TcpListener::bind("127.0.0.1:0").expect("loopback has free ports")).collect();
+    held.iter().map(|listener| listener.local_addr().expect("the listener is bound")).collect()
+}
+
 /// The nodes of a cluster, killed when this is dropped.
 pub(crate) struct Nodes {
     binary: PathBuf,
@@ -66,6 +78,8 @@ pub(crate) struct Nodes {
     groups: u32,
     /// Only a named node can replace itself. The others have fixed ids.
     is_named: bool,
+    /// Whether the kernel kills the nodes when this process ends.
+    is_tied: bool,
     /// Further options of `vestibule node`.
     options: Vec<String>,
     processes: Vec<Option<Child>>,
@@ -94,19 +108,23 @@ impl Nodes {
 
     /// Starts a cluster built with extra `cargo build` options.
     pub(crate) fn built_with(groups: u32, options: &[&str]) -> Self {
-        Self::many(NODES, groups, options)
+        let mut nodes = Self::prepare(groups, options);
+        (1..=NODES).for_each(|id| nodes.run(id));
+        nodes
     }
 
-    /// Starts a cluster of `count` nodes.
-    pub(crate) fn many(count: usize, groups: u32, options: &[&str]) -> Self {
-        let mut nodes = Self::prepare(count, groups, options);
-        (1..=count).for_each(|id| nodes.run(id));
+    /// Starts a cluster whose nodes end with the calling thread, even if this process is killed while they are suspended.
+    /// Needs `setpriv` from util-linux.
+    pub(crate) fn tied_to_this_process(groups: u32) -> Self {
+        let mut nodes = Self::prepare(groups, &[]);
+        nodes.is_tied = true;
+        (1..=NODES).for_each(|id| nodes.run(id));
         nodes
     }
 
     /// Starts a cluster of named nodes with one shard group, and with extra options for each node.
     pub(crate) fn named(options: Vec<String>) -> Self {
-        let mut nodes = Self::prepare(NODES, 1, &[]);
+        let mut nodes = Self::prepare(1, &[]);
         nodes.is_named = true;
         nodes.options = options;
         (1..=NODES).for_each(|id| nodes.run(id));
@@ -114,28 +132,52 @@ impl Nodes {
         nodes
     }
 
-    fn prepare(count: usize, groups: u32, options: &[&str]) -> Self {
+    fn prepare(groups: u32, options: &[&str]) -> Self {
         let root = directory();
         let binary = build(root.path(), options);
-        let held: Vec<TcpListener> =
-            (0..2 * count).map(|_| TcpListener::bind("127.0.0.1:0").expect("loopback has free ports")).collect();
-        let mut addresses: Vec<SocketAddr> =
-            held.iter().map(|listener| listener.local_addr().expect("the listener is bound")).collect();
-        drop(held);
-        let metrics = addresses.split_off(count);
-        let processes = (0..count).map(|_| None).collect();
-        Self { binary, addresses, metrics, groups, is_named: false, options: Vec::new(), processes, root }
+        let mut addresses = free_addresses(2 * NODES);
+        let metrics = addresses.split_off(NODES);
+        let processes = (0..NODES).map(|_| None).collect();
+        Self {
+            binary,
+            addresses,
+            metrics,
+            groups,
+            is_named: false,
+            is_tied: false,
+            options: Vec::new(),
+            processes,
+            root,
+        }
+    }
+
+    /// Starts one more node, which joins the cluster. Returns the id of its process.
+    pub(crate) fn add(&mut self) -> u32 {
+        let mut addresses = free_addresses(2);
+        self.metrics.extend(addresses.pop());
+        self.addresses.extend(addresses);
+        self.processes.push(None);
+        self.run(self.processes.len());
+        self.pids().pop().expect("the node has just started")
     }
 
     /// Starts or restarts a node.
     pub(crate) fn run(&mut self, id: usize) {
-        let peers: Vec<String> = (1..).zip(&self.addresses).map(|(id, at)| format!("{id}={at}")).collect();
+        let founders = &self.addresses[..NODES];
         let mut command = self.command();
+        if self.is_tied {
+            command = with_log_filter(Command::new("setpriv"));
+            command.args(["--pdeathsig", "KILL"]).arg(&self.binary);
+        }
         command.args(["node", "--listen", &self.addresses[id - 1].to_string()]);
         if self.is_named {
             command.args(["--name", &format!("node-{id}"), "--seeds", &self.addresses()]);
-        } else {
+        } else if id <= NODES {
+            let peers: Vec<String> = (1..).zip(founders).map(|(id, at)| format!("{id}={at}")).collect();
             command.args(["--id", &id.to_string(), "--peers", &peers.join(",")]);
+        } else {
+            let seeds: Vec<String> = founders.iter().map(ToString::to_string).collect();
+            command.args(["--id", &id.to_string(), "--join", &seeds.join(",")]);
         }
         command.args(["--groups", &self.groups.to_string()]).args(&self.options);
         command.args(["--metrics", &self.metrics[id - 1].to_string()]).arg("--data").arg(self.data(id));
@@ -167,9 +209,7 @@ impl Nodes {
 
     /// The binary that is measured.
     pub(crate) fn command(&self) -> Command {
-        let mut command = Command::new(&self.binary);
-        command.env("VESTIBULE_LOG", std::env::var("VESTIBULE_LOG").unwrap_or("error,openraft=off".to_owned()));
-        command
+        with_log_filter(Command::new(&self.binary))
     }
 
     /// The node addresses, formatted for `--nodes`.
@@ -215,11 +255,8 @@ impl Nodes {
         }
     }
 
-    /// Whether every running node votes in its groups, and lacks at most `lag_max` entries.
+    /// Whether every running node votes in all groups, and lacks at most `lag_max` entries. Only three nodes can.
     pub(crate) async fn is_settled(&self, client: &GrpcCluster, lag_max: u64) -> bool {
-        // With more nodes than voters per group, the number of replicas per node varies slightly.
-        let share = self.groups as usize * NODES / self.processes.len();
-        let share_min = if self.processes.len() > NODES { share.saturating_sub(NODES) } else { share };
         for (address, _) in self.addresses.iter().zip(&self.processes).filter(|(_, process)| process.is_some()) {
             let Ok(status) = client.status(&address.to_string(), Duration::from_secs(1)).await else { return false };
             let is_settled = |group: &GroupStatus| {
@@ -230,7 +267,7 @@ impl Nodes {
                     && group.last_log_index <= group.applied_index + lag_max
                     && lags.max().unwrap_or(0) <= lag_max
             };
-            if status.groups.len() <= share_min || !status.groups.iter().all(is_settled) {
+            if status.groups.len() <= self.groups as usize || !status.groups.iter().all(is_settled) {
                 return false;
             }
         }

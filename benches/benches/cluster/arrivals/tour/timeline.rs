@@ -2,6 +2,7 @@
 
 use super::backup::Shipper;
 use super::sale::Sale;
+use crate::chart::{Chart, Mark, Series};
 use crate::gateway::Gateway;
 use crate::processes::{Nodes, TIMEOUT, cpu_time, memory, target_directory};
 use std::collections::BTreeMap;
@@ -24,10 +25,6 @@ const SERIES: [&str; 8] = [
     "Largest node, MB",
     "Shipper, MB",
 ];
-const WIDTH: f64 = 720.0;
-const ROW_HEIGHT: f64 = 80.0;
-/// The height of the marks' names above the series.
-const TOP: f64 = 110.0;
 const PROBE_INTERVAL: Duration = Duration::from_millis(20);
 /// A longer wait for a command is written down.
 const STALL: Duration = Duration::from_millis(500);
@@ -46,7 +43,7 @@ struct State {
     /// The processor time of each process at the last sample.
     used: BTreeMap<u32, Duration>,
     usage: Usage,
-    marks: Vec<(&'static str, Duration)>,
+    marks: Vec<Mark>,
     is_finished: bool,
 }
 
@@ -137,7 +134,7 @@ impl Timeline {
     pub(super) fn mark(&self, name: &'static str) {
         let mut state = self.lock();
         let at = state.begun.elapsed();
-        state.marks.push((name, at));
+        state.marks.push(Mark { name: name.to_owned(), at });
         let Usage { node_seconds, gateway_seconds, .. } = state.usage;
         state.write(&format!(
             "{at:.0?}: {name}. So far, the nodes have used {node_seconds:.0} processor seconds, and the gateways {gateway_seconds:.0}."
@@ -213,34 +210,12 @@ impl State {
     }
 
     fn save_chart(&self) {
-        let length = self.begun.elapsed();
-        let x = |at: Duration| 20.0 + WIDTH * at.div_duration_f64(length);
-        let bottom = TOP + ROW_HEIGHT * SERIES.len() as f64;
-        let height = bottom + 30.0;
-        let mut svg = format!(
-            r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 760 {height}" font-family="sans-serif" font-size="13"><rect width="760" height="{height}" fill="white"/>"#
-        );
-        for (row, (name, at)) in self.marks.iter().enumerate() {
-            let x = x(*at);
-            let y = 14 + 14 * row;
-            let anchor = if x < WIDTH / 4.0 { "start" } else { "end" };
-            svg += &format!(
-                r#"<path d="M{x:.0} {y}V{bottom}" stroke="firebrick" opacity="0.5"/><text x="{x:.0}" y="{y}" text-anchor="{anchor}" fill="firebrick">{name}</text>"#
-            );
-        }
-        for (series, name) in SERIES.iter().enumerate() {
-            let base = TOP + ROW_HEIGHT * (series + 1) as f64;
-            let peak = self.peak(series);
-            let point = |it: &Sample| format!("{:.1},{:.0}", x(it.at), base - 54.0 * it.values[series] / peak);
-            let points: Vec<_> = self.samples.iter().map(point).collect();
-            svg += &format!(r#"<polygon points="20,{base} {} 740,{base}" fill="steelblue"/>"#, points.join(" "));
-            svg += &format!("<text x=\"20\" y=\"{}\">{name} (up to {peak:.0})</text>\n", base - 60.0);
-        }
-        let minutes = length.as_secs() / 60;
-        for minute in (0..=minutes).step_by(minutes as usize / 12 + 1) {
-            let x = x(Duration::from_secs(60 * minute));
-            svg += &format!(r#"<text x="{x:.0}" y="{}" text-anchor="middle">{minute} min</text>"#, bottom + 20.0);
-        }
-        std::fs::write(target_directory().join("tour.svg"), svg + "</svg>\n").expect("the chart can be written");
+        let series = |(index, name): (usize, &'static str)| {
+            let points = self.samples.iter().map(|sample| (sample.at, sample.values[index])).collect();
+            Series { name, height: 54.0, points }
+        };
+        let series = SERIES.into_iter().enumerate().map(series).collect();
+        let chart = Chart { length: self.begun.elapsed(), marks: &self.marks, series };
+        std::fs::write(target_directory().join("tour.svg"), chart.to_svg()).expect("the chart can be written");
     }
 }
