@@ -17,6 +17,10 @@ pub(crate) struct Bounds {
     pub(crate) index_tables: usize,
     /// The maximum number of showtimes that the directory assigns to a group, including archived ones.
     pub(crate) group_showtimes_max: usize,
+    /// How many of those each coming tour reserves for its rounds and later dates.
+    pub(crate) reserved_per_tour: usize,
+    /// How many the coming tours of a group reserve at least, so that a single tour can get all its dates.
+    pub(crate) reserved_for_tours_min: usize,
 
     /// The number of recent holds whose buyer is retained after the hold ends.
     pub(crate) past_holders_max: u64,
@@ -112,6 +116,8 @@ impl Bounds {
         index_split_at: 16_384,
         index_tables: 1_024,
         group_showtimes_max: 10_000,
+        reserved_per_tour: 20,
+        reserved_for_tours_min: 100,
         past_holders_max: 50_000,
         spare_orders_max: 100,
         payments_listed_max: 100,
@@ -160,6 +166,8 @@ impl Bounds {
         index_split_at: 24,
         index_tables: 4,
         group_showtimes_max: 7,
+        reserved_per_tour: 1,
+        reserved_for_tours_min: 2,
         past_holders_max: 20,
         spare_orders_max: 10,
         payments_listed_max: 3,

@@ -56,7 +56,9 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "rooms of the organisation" => bounds.organisation_rooms_max,
         "settings of the organisation" => crate::SETTINGS_MAX,
         "showtimes" => bounds.showtimes_max,
-        "showtimes of all groups" | "showtimes of the replaced sale's group" => bounds.group_showtimes_max,
+        "showtimes of all groups" | "showtimes of the replaced sale's group" | "showtimes of the tour's group" => {
+            bounds.group_showtimes_max
+        }
         "sign-ins of the account" => changes::LOGINS_MAX,
         "sinks" => crate::group_state::SINKS_MAX,
         "subjects" => crate::SUBJECTS_MAX,

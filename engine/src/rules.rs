@@ -253,6 +253,12 @@ pub struct Rules {
     pub stores_round_ends: bool,
     /// In new tours, the dates follow the tour's limit, and the uses of a promo code count on all dates together.
     pub shares_tour_limits: bool,
+    /// A new sale goes to the group with the least coming demand, and tours reserve room in their group. Without this rule,
+    /// it goes to the group with the fewest unarchived showtimes and drafts.
+    pub spreads_by_demand: bool,
+    /// Only performances count towards a shard's limit on showtimes, as in the directory. Without this rule, rounds, runs
+    /// and rehearsals can fill a shard that the directory still chooses.
+    pub limits_performances_apart: bool,
     /// An organisation cannot get the name of another one. Creating it again returns the one that exists.
     pub has_unique_organisation_names: bool,
 }
@@ -367,6 +373,8 @@ impl Rules {
             checks_round_times: is_seventh,
             stores_round_ends: is_seventh,
             shares_tour_limits: is_seventh,
+            spreads_by_demand: is_seventh,
+            limits_performances_apart: is_seventh,
             has_unique_organisation_names: is_seventh,
         }
     }

@@ -485,6 +485,11 @@ impl SeatMap {
         self.sections.iter().flat_map(|section| &section.rows).flat_map(|row| &row.seats)
     }
 
+    /// The number of seats and standing places.
+    pub(crate) fn place_count(&self) -> u64 {
+        self.existing_seats().count() as u64 + self.areas.iter().map(|area| u64::from(area.capacity)).sum::<u64>()
+    }
+
     /// The seats that no correction has removed.
     pub(crate) fn existing_seats(&self) -> impl Iterator<Item = &Seat> {
         self.seats().filter(|seat| !seat.is_removed())

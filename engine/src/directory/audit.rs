@@ -11,6 +11,7 @@ impl Directory {
         self.audit_groups()?;
         self.audit_rooms()?;
         self.audit_tours()?;
+        self.audit_demand()?;
         let fail = |what: String| Err(what);
         if self.keys.is_empty() != (self.keys_version == 0) {
             return fail("the token keys do not match their version".into());

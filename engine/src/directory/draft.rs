@@ -5,10 +5,11 @@
 //!     └────dropped
 //! ```
 //!
-//! A draft already has the id of its future showtime and counts towards that group's load. It does not exist in the
+//! A draft already has the id of its future showtime and counts towards that group's demand. It does not exist in the
 //! group yet, and only its organisation can see it. A draft gets a different id if it is published in another group, or in a tour.
 
 use super::event::check_details;
+use super::groups::NewShowtimes;
 use super::overlap::ScheduleOptions;
 use super::{Directory, check_capacity, check_version};
 use crate::group_state::Events;
@@ -46,7 +47,7 @@ impl Directory {
         let draft = match known {
             Some(draft) => draft.showtime,
             None => {
-                let group = self.choose_groups(None, 1, false)?[0].group;
+                let group = self.choose_groups(NewShowtimes::ONE)?[0].group;
                 check_capacity("drafts", self.index.draft_count(args.organisation), self.state.bounds.drafts_max)?;
                 ShowtimeId::new(group, self.counters.showtime + 1)
             }
@@ -95,7 +96,13 @@ impl Directory {
         if new_event.is_some() {
             check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
         }
-        let mut groups = self.choose_groups(Some(args.draft), args.dates.len() - 1, named.is_hot)?;
+        let mut groups = self.choose_groups(NewShowtimes {
+            count: args.dates.len(),
+            draft: Some(args.draft),
+            is_hot: named.is_hot,
+            tour: named.tour,
+            demand: self.demand_of_new(venue, named.expected_buyers),
+        })?;
         self.place_replacements(&mut groups, (venue, &starts), Some(args.draft), named)?;
         if let Some(tour) = named.tour {
             self.check_tour(tour, groups[0], draft.event, starts.len(), named.replaced)?;

@@ -7,8 +7,8 @@
 use super::{Directory, check_version};
 use crate::group_state::Events;
 use crate::{
-    Event, GroupId, GroupOccupancy, GroupPlan, GroupRecord, GroupReservation, KeepGroup, Outcome, PlanGroups, Refusal,
-    SetGroups, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    Event, GroupId, GroupOccupancy, GroupPlan, GroupRecord, GroupReservation, GroupUsage, KeepGroup, Outcome,
+    PlanGroups, Refusal, SetGroups, ShowtimeId, ShowtimeRecord, ShowtimeState, TourTarget,
 };
 use std::cmp::Reverse;
 
@@ -23,6 +23,36 @@ pub(super) struct ChosenGroup {
     pub(super) is_dedicated: bool,
 }
 
+/// The showtimes that need a group.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct NewShowtimes {
+    pub(super) count: usize,
+    /// The draft that the first one replaces.
+    pub(super) draft: Option<ShowtimeId>,
+    /// Whether they need dedicated groups.
+    pub(super) is_hot: bool,
+    /// The tour whose dates they become.
+    pub(super) tour: Option<TourTarget>,
+    /// What each one adds to its group's demand before the next one is placed.
+    pub(super) demand: u64,
+}
+
+impl NewShowtimes {
+    /// A single ordinary showtime.
+    pub(super) const ONE: Self = Self { count: 1, draft: None, is_hot: false, tour: None, demand: 0 };
+}
+
+/// What must fit into a group.
+#[derive(Debug, Clone, Copy)]
+struct Room {
+    showtimes: usize,
+    tours: usize,
+}
+
+impl Room {
+    const SHOWTIME: Self = Self { showtimes: 1, tours: 0 };
+}
+
 /// A candidate group for a new showtime.
 struct Candidate {
     group: GroupId,
@@ -30,6 +60,12 @@ struct Candidate {
     total: usize,
     /// Drafts and unarchived showtimes.
     load: usize,
+    /// Drafts and upcoming showtimes, as they were before the command.
+    upcoming: usize,
+    /// The coming tours. Always 0 below level 7.
+    tours: usize,
+    /// The coming demand, in buyers. It is ignored below level 7.
+    demand: u64,
     is_reserved: bool,
 }
 
@@ -107,53 +143,79 @@ impl Directory {
         GroupPlan { count: self.group_count, planned: self.last_group(), kept }
     }
 
+    pub(super) fn group_usage(&self) -> Vec<GroupUsage> {
+        let max = self.state.bounds.group_showtimes_max as u64;
+        let usage =
+            |it: &Candidate| GroupUsage { group: it.group, used: self.used_room(it.total, it.tours) as u64, max };
+        self.candidates().iter().map(usage).collect()
+    }
+
     pub(super) fn group_occupancy(&self, id: ShowtimeId) -> Option<GroupOccupancy> {
         let record = self.showtimes.get(&id)?;
         let is_to_come = record.state != ShowtimeState::Archived && record.starts_at > self.state.now;
         let candidates = self.candidates();
         Some(GroupOccupancy {
-            others: (self.upcoming_count(id.group()) - usize::from(is_to_come)) as u64,
-            elsewhere: self
-                .emptiest_group(&candidates, None)
-                .map(|at| self.upcoming_count(candidates[at].group) as u64),
+            others: (self.demand.coming.of_group(id.group()).showtimes - usize::from(is_to_come)) as u64,
+            elsewhere: self.emptiest_group(&candidates, None, Room::SHOWTIME).map(|at| candidates[at].upcoming as u64),
             kept: self.group_reservation(id.group()),
         })
     }
 
-    /// Chooses groups for `count` new showtimes. If `draft` is given, the result starts with an extra entry for it. A
-    /// draft stays in its group unless `is_hot` is set and another group is emptier.
-    pub(super) fn choose_groups(
-        &self,
-        draft: Option<ShowtimeId>,
-        count: usize,
-        is_hot: bool,
-    ) -> Result<Vec<ChosenGroup>, Refusal> {
+    /// Chooses a group for each new showtime. A draft stays in its group, unless it becomes a tour's date, or it needs a
+    /// dedicated group and another is emptier.
+    pub(super) fn choose_groups(&self, new: NewShowtimes) -> Result<Vec<ChosenGroup>, Refusal> {
         let mut candidates = self.candidates();
         if candidates.is_empty() {
             return Err(Refusal::NoGroups);
         }
-        if self.showtimes.len() + self.drafts.len() + count > self.state.bounds.showtimes_max {
+        let added = new.count - usize::from(new.draft.is_some());
+        if self.showtimes.len() + self.drafts.len() + added > self.state.bounds.showtimes_max {
             return Err(Refusal::AtCapacity { what: "showtimes".into() });
         }
-        let mut choose = |home: Option<GroupId>| {
-            let at_home = home.map(|group| group.0 as usize - 1);
-            if let Some(at) = at_home {
-                candidates[at].total -= 1;
-                candidates[at].load -= 1;
-            }
-            let own = if is_hot { self.emptiest_group(&candidates, home) } else { None };
-            let at = own.or(at_home).or_else(|| self.least_loaded_group(&candidates));
-            let chosen = &mut candidates[at.ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?];
+        let index_of = |group: GroupId| group.0 as usize - 1;
+        let mut home = new.draft.map(ShowtimeId::group);
+        if let Some(draft) = new.draft {
+            let candidate = &mut candidates[index_of(draft.group())];
+            candidate.total -= 1;
+            candidate.load -= 1;
+            candidate.demand -= self.demand.coming.demand_of(draft);
+        }
+        let all_full = || Refusal::AtCapacity { what: "showtimes of all groups".into() };
+        if let Some(target) = new.tour
+            && self.state.rules().spreads_by_demand
+        {
+            let chosen = self.group_for_tour(&candidates, target, new).ok_or_else(all_full)?;
+            return Ok(vec![chosen; new.count]);
+        }
+
+        let mut groups = Vec::with_capacity(new.count);
+        for _ in 0..new.count {
+            let own = if new.is_hot { self.emptiest_group(&candidates, home, Room::SHOWTIME) } else { None };
+            let at = own.or(home.map(index_of)).or_else(|| self.least_loaded_group(&candidates, Room::SHOWTIME));
+            let chosen = &mut candidates[at.ok_or_else(all_full)?];
             chosen.total += 1;
             chosen.load += 1;
+            chosen.demand += new.demand;
             chosen.is_reserved |= own.is_some();
-            Ok(ChosenGroup { group: chosen.group, is_dedicated: own.is_some() })
-        };
-        let homes = draft.map(|draft| Some(draft.group())).into_iter().chain((0..count).map(|_| None));
-        homes.map(&mut choose).collect()
+            groups.push(ChosenGroup { group: chosen.group, is_dedicated: own.is_some() });
+            home = None;
+        }
+        Ok(groups)
     }
 
-    /// The group for a room's next run. The groups that are not reserved take turns, since runs count in no load.
+    /// The group of all new dates of a tour. An existing tour may use the room that tours have reserved.
+    fn group_for_tour(&self, candidates: &[Candidate], target: TourTarget, new: NewShowtimes) -> Option<ChosenGroup> {
+        if let TourTarget::Existing(tour) = target {
+            return Some(ChosenGroup { group: tour.group(), is_dedicated: false });
+        }
+        let room = Room { showtimes: new.count, tours: 1 };
+        let home = new.draft.map(ShowtimeId::group);
+        let own = if new.is_hot { self.emptiest_group(candidates, home, room) } else { None };
+        let at = own.or_else(|| self.least_loaded_group(candidates, room))?;
+        Some(ChosenGroup { group: candidates[at].group, is_dedicated: own.is_some() })
+    }
+
+    /// The group for a room's next run. The groups that are not reserved take turns, since runs count in no demand or limit.
     pub(super) fn group_for_run(&self) -> Result<GroupId, Refusal> {
         let mut groups = self.candidates();
         groups.retain(|candidate| !candidate.is_reserved);
@@ -181,13 +243,18 @@ impl Directory {
     }
 
     fn candidates(&self) -> Vec<Candidate> {
+        let counts_tours = self.state.rules().spreads_by_demand;
         let candidate = |group| {
             let load = self.index.load(group);
+            let coming = self.demand.coming.of_group(group);
             let ever = load.showtimes + load.drafts;
             Candidate {
                 group,
                 total: ever,
                 load: ever - load.archived,
+                upcoming: coming.showtimes,
+                tours: if counts_tours { coming.tours } else { 0 },
+                demand: coming.buyers,
                 is_reserved: self.group_reservation(group).is_some(),
             }
         };
@@ -198,37 +265,47 @@ impl Directory {
         2 * (candidates.iter().filter(|candidate| candidate.is_reserved).count() + 1) <= candidates.len()
     }
 
-    /// The number of upcoming showtimes and drafts in a group.
-    fn upcoming_count(&self, group: GroupId) -> usize {
-        self.index.starting_after(group, self.state.now) + self.index.load(group).drafts
+    /// How much of a group's limit these showtimes use, together with the room that these coming tours reserve.
+    fn used_room(&self, showtimes: usize, tours: usize) -> usize {
+        let bounds = &self.state.bounds;
+        if tours == 0 {
+            return showtimes;
+        }
+        showtimes + (tours * bounds.reserved_per_tour).max(bounds.reserved_for_tours_min)
     }
 
-    fn groups_with_capacity<'a>(
-        &self,
+    fn groups_with_room<'a>(
+        &'a self,
         candidates: &'a [Candidate],
-    ) -> impl Iterator<Item = (usize, &'a Candidate)> + use<'a> {
+        room: Room,
+    ) -> impl Iterator<Item = (usize, &'a Candidate)> {
         let max = self.state.bounds.group_showtimes_max;
-        candidates.iter().enumerate().filter(move |(_, candidate)| candidate.total < max)
+        let fits = move |it: &Candidate| self.used_room(it.total + room.showtimes, it.tours + room.tours) <= max;
+        candidates.iter().enumerate().filter(move |(_, candidate)| fits(candidate))
     }
 
-    /// The group for a high-demand showtime, if another group can be reserved. `home` is the group of the showtime's
-    /// own draft, which is not counted.
-    fn emptiest_group(&self, candidates: &[Candidate], home: Option<GroupId>) -> Option<usize> {
+    /// The group for a high-demand sale, if another group can be reserved. `home` is the group of the sale's own draft,
+    /// which is not counted.
+    fn emptiest_group(&self, candidates: &[Candidate], home: Option<GroupId>, room: Room) -> Option<usize> {
         let rank = |&(_, candidate): &(usize, &Candidate)| {
             let is_home = Some(candidate.group) == home;
-            (self.upcoming_count(candidate.group) - usize::from(is_home), !is_home, Reverse(candidate.group))
+            (candidate.upcoming + candidate.tours - usize::from(is_home), !is_home, Reverse(candidate.group))
         };
-        let free = self.groups_with_capacity(candidates).filter(|(_, candidate)| !candidate.is_reserved);
+        let free = self.groups_with_room(candidates, room).filter(|(_, candidate)| !candidate.is_reserved);
         let (best, _) = free.min_by_key(rank)?;
         self.can_reserve_another(candidates).then_some(best)
     }
 
-    /// The group for an ordinary showtime.
-    fn least_loaded_group(&self, candidates: &[Candidate]) -> Option<usize> {
+    /// The group for an ordinary sale: the one with the least coming demand, and then with the fewest showtimes.
+    fn least_loaded_group(&self, candidates: &[Candidate], room: Room) -> Option<usize> {
+        let rules = self.state.rules();
         let free = self.group_count / self.state.bounds.groups_per_free;
-        let last_usual = if self.state.rules().leaves_groups_free { self.group_count - free } else { self.group_count };
-        let rank = |&(at, it): &(usize, &Candidate)| (it.is_reserved, it.group.0 > last_usual, it.load, at);
-        self.groups_with_capacity(candidates).min_by_key(rank).map(|(at, _)| at)
+        let last_usual = if rules.leaves_groups_free { self.group_count - free } else { self.group_count };
+        let rank = |&(at, it): &(usize, &Candidate)| {
+            let demand = if rules.spreads_by_demand { it.demand } else { 0 };
+            (it.is_reserved, it.group.0 > last_usual, demand, it.load, at)
+        };
+        self.groups_with_room(candidates, room).min_by_key(rank).map(|(at, _)| at)
     }
 
     pub(super) fn audit_groups(&self) -> Result<(), String> {

@@ -2,11 +2,11 @@
 
 use super::Directory;
 use crate::{
-    DraftRecord, EventEntry, EventId, GroupId, OrganisationId, RoomId, RoomRecord, ShowtimeId, ShowtimeRecord,
+    DraftRecord, EventEntry, EventId, GroupId, OrganisationId, RoomId, RoomRecord, SeatMap, ShowtimeId, ShowtimeRecord,
     ShowtimeState, Timestamp, VenueId,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::{Bound, RangeInclusive};
+use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
 /// Record ids by query key.
@@ -26,8 +26,8 @@ pub(super) struct Index {
     /// The room of each current run.
     pub(super) runs: BTreeMap<ShowtimeId, RoomId>,
     loads: BTreeMap<GroupId, Load>,
-    /// The showtimes of each group that are not archived, by start.
-    showtimes_by_group: BTreeSet<(GroupId, Timestamp, ShowtimeId)>,
+    /// The number of places in each version of a venue's layout.
+    places: BTreeMap<(VenueId, u32), u64>,
 }
 
 /// How many showtimes a group has.
@@ -59,6 +59,8 @@ impl Index {
             runs: directory.rooms.values().map(|room| (room.run, room.room)).collect(),
             ..Self::default()
         };
+        directory.venues.values().for_each(|venue| index.add_seat_map(venue.venue, venue.seat_map_version, &venue.map));
+        directory.seat_maps.iter().for_each(|(&(venue, version), map)| index.add_seat_map(venue, version, map));
         directory.showtimes.values().for_each(|record| index.add_showtime(record));
         directory.drafts.values().for_each(|draft| index.add_draft(draft));
         index
@@ -68,10 +70,13 @@ impl Index {
         self.loads.get(&group).copied().unwrap_or_default()
     }
 
-    /// How many showtimes of a group start after this time.
-    pub(super) fn starting_after(&self, group: GroupId, at: Timestamp) -> usize {
-        let last = |at| (group, at, ShowtimeId(u64::MAX));
-        self.showtimes_by_group.range((Bound::Excluded(last(at)), Bound::Included(last(Timestamp(u64::MAX))))).count()
+    /// The number of places in one version of a venue's layout.
+    pub(super) fn places(&self, venue: VenueId, version: u32) -> u64 {
+        self.places.get(&(venue, version)).copied().unwrap_or(0)
+    }
+
+    pub(super) fn add_seat_map(&mut self, venue: VenueId, version: u32, map: &SeatMap) {
+        self.places.insert((venue, version), map.place_count());
     }
 
     pub(super) fn has_showtimes(&self, event: EventId) -> bool {
@@ -127,9 +132,6 @@ impl Index {
         let load = self.loads.entry(id.group()).or_default();
         load.showtimes += 1;
         load.archived += usize::from(record.state == ShowtimeState::Archived);
-        if record.state != ShowtimeState::Archived {
-            self.showtimes_by_group.insert((id.group(), record.starts_at, id));
-        }
         if record.state == ShowtimeState::Provisioning {
             self.provisioning.insert(id);
         }
@@ -143,7 +145,6 @@ impl Index {
         load.showtimes -= 1;
         load.archived -= usize::from(record.state == ShowtimeState::Archived);
         self.provisioning.remove(&id);
-        self.showtimes_by_group.remove(&(id.group(), record.starts_at, id));
         self.update_planned(record.event);
     }
 
@@ -186,22 +187,29 @@ impl Directory {
     }
 
     pub(super) fn put_showtime(&mut self, record: ShowtimeRecord) {
-        if let Some(before) = self.showtimes.get(&record.showtime) {
+        let id = record.showtime;
+        if let Some(before) = self.showtimes.get(&id) {
             self.index.remove_showtime(before);
         }
         self.index.add_showtime(&record);
-        self.showtimes.insert(record.showtime, record);
+        self.showtimes.insert(id, record);
+        self.update_demand(id);
     }
 
     pub(super) fn store_draft(&mut self, draft: DraftRecord) {
-        self.remove_draft(draft.showtime);
+        let id = draft.showtime;
+        self.remove_draft(id);
         self.index.add_draft(&draft);
-        self.drafts.insert(draft.showtime, draft);
+        self.drafts.insert(id, draft);
+        self.update_demand(id);
     }
 
     pub(super) fn remove_draft(&mut self, id: ShowtimeId) {
         if let Some(draft) = self.drafts.remove(id) {
             self.index.remove_draft(&draft);
+            self.demand.stated.remove(id);
+            self.demand.draft_places.remove(id);
+            self.update_demand(id);
         }
     }
 
@@ -222,12 +230,13 @@ impl Directory {
     /// Builds the index after loading.
     pub(super) fn build_index(&mut self) {
         self.index = Index::of(self);
+        self.demand.coming = self.find_coming_sales();
         self.search_texts = self.events.keys().map(|&id| (id, OnceLock::new())).collect();
     }
 
     /// Compares the index with a freshly built one.
     pub(super) fn audit_index(&self) -> Result<(), String> {
-        if self.index != Index::of(self) {
+        if self.index != Index::of(self) || self.demand.coming != self.find_coming_sales() {
             return Err("the index does not match the records".into());
         }
         let is_right = |(id, text): (&EventId, &OnceLock<Box<crate::EventText>>)| {

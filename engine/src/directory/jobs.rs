@@ -1,5 +1,6 @@
 //! `BeginJob` and `FinishJob`: the unfinished jobs of each organisation.
 
+use super::overlap::ScheduleOptions;
 use super::{Directory, check_capacity};
 use crate::group_state::Events;
 use crate::protocol::validation::check_text;
@@ -38,7 +39,9 @@ impl Directory {
 
         // Only this first step can still be refused.
         let outcome = match &args.first {
-            Some(first) => self.dispatch(&first.to_command(), events)?,
+            Some(first) => {
+                self.dispatch(&first.to_command(), ScheduleOptions::expecting(args.expected_buyers()), events)?
+            }
             None => Outcome::Stored { version: number },
         };
         let mut showtimes = match &outcome {
@@ -47,6 +50,9 @@ impl Directory {
             Outcome::TourCreated { tour } => vec![tour.first_round()],
             _ => Vec::new(),
         };
+        if let Some(buyers) = args.expected_buyers() {
+            showtimes.iter().for_each(|&id| self.set_expected_buyers(id, buyers));
+        }
         for &option in &args.options {
             match option {
                 JobOption::Showtime(showtime) => {
@@ -70,7 +76,7 @@ impl Directory {
                     }
                 }
                 JobOption::KeyExpiry(key, ends_at) => self.roster.set_key_expiry(organisation, key, ends_at, now),
-                JobOption::Exclusive => {}
+                JobOption::Exclusive | JobOption::ExpectedBuyers(_) => {}
                 JobOption::CorrectedStart(showtime, from, starts_at) => {
                     let own = self
                         .showtimes

@@ -2,7 +2,7 @@
 //!
 //! There is one file per topic: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`]
 //! (scheduling conflicts), [`accessible`], [`amend`] (rescheduling and profiles), [`room`], [`tours`], [`settings`], [`user`], [`sign_in`],
-//! [`staff`], [`node`] (nodes and placement), [`groups`], [`jobs`], [`keys`] and [`restore`]. Secondary indexes are in [`index`].
+//! [`staff`], [`node`] (nodes and placement), [`groups`], [`demand`], [`jobs`], [`keys`] and [`restore`]. Secondary indexes are in [`index`].
 
 mod accessible;
 mod amend;
@@ -10,6 +10,7 @@ mod audit;
 mod backup;
 mod catalogue;
 mod conditional;
+mod demand;
 mod draft;
 mod event;
 mod groups;
@@ -116,6 +117,7 @@ pub struct Directory {
     jobs: StoredMap<[u64; 2], crate::Job>,
     last_job: OptionalField<u64>,
     tours: tours::Tours,
+    demand: demand::Demand,
     roster: crate::identity_store::roster::Roster,
     /// Secondary indexes, derived from the records.
     index: Index,
@@ -155,7 +157,8 @@ fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
             bytes.extend_from_slice(b"PublishDraft");
             codec::encode_into(&args.draft, bytes);
         }
-        DirectoryCommand::PutDraft(args) => {
+        DirectoryCommand::PutDraft(args)
+        | DirectoryCommand::PutDraftWithDemand(crate::PutDraftWithDemand { draft: args, .. }) => {
             let args = PutDraft { expected_version: None, ..args.clone() };
             codec::encode_into(&DirectoryCommand::PutDraft(args), bytes);
         }
@@ -231,6 +234,7 @@ impl Directory {
             jobs: StoredMap::default(),
             last_job: OptionalField::default(),
             tours: tours::Tours::default(),
+            demand: demand::Demand::default(),
             roster: Default::default(),
             index: Index::default(),
             search_texts: BTreeMap::new(),
@@ -256,7 +260,7 @@ impl Directory {
 
     fn execute(&mut self, command: &DirectoryCommand) -> Result<Outcome, Refusal> {
         let mut events = Events::default();
-        let result = self.dispatch(command, &mut events);
+        let result = self.dispatch(command, ScheduleOptions::default(), &mut events);
         assert!(result.is_ok() || events.0.is_empty(), "a refused command leaves no trace");
         for (_, event) in events.0 {
             // The directory has a single hash chain. Per-showtime chains exist only in shards.
@@ -265,7 +269,13 @@ impl Directory {
         result
     }
 
-    fn dispatch(&mut self, command: &DirectoryCommand, events: &mut Events) -> Result<Outcome, Refusal> {
+    /// `options` are those of the job that the command begins.
+    fn dispatch(
+        &mut self,
+        command: &DirectoryCommand,
+        options: ScheduleOptions<'_>,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         match command {
             DirectoryCommand::Tick => Ok(Outcome::Done),
             DirectoryCommand::SetGroups(args) => self.set_groups(args, events),
@@ -275,9 +285,7 @@ impl Directory {
             DirectoryCommand::CreateEvent(args) => self.create_event(args, events),
             DirectoryCommand::UpdateEvent(args) => self.update_event(args, events),
             DirectoryCommand::DeleteEvent(args) => self.delete_event(args, events),
-            DirectoryCommand::ScheduleShowtime(args) => {
-                self.schedule_showtime(args, ScheduleOptions::default(), events)
-            }
+            DirectoryCommand::ScheduleShowtime(args) => self.schedule_showtime(args, options, events),
             DirectoryCommand::ActivateShowtime(args) => self.activate_showtime(args, events),
             DirectoryCommand::ArchiveShowtime(args) => self.archive_showtime(args, events),
             DirectoryCommand::UpdateOrganisation(args) => self.update_organisation(args, events),
@@ -302,12 +310,13 @@ impl Directory {
             DirectoryCommand::PutSignIn(args) => self.put_sign_in(args),
             DirectoryCommand::TakeSignIn(args) => self.take_sign_in(args),
             DirectoryCommand::PutDraft(args) => self.put_draft(args),
-            DirectoryCommand::PublishDraft(args) => self.publish_draft(args, ScheduleOptions::default(), events),
+            DirectoryCommand::PutDraftWithDemand(args) => self.put_draft_with_demand(args),
+            DirectoryCommand::PublishDraft(args) => self.publish_draft(args, options, events),
             DirectoryCommand::DropDraft(args) => self.drop_draft(args),
-            DirectoryCommand::ScheduleAccessible(args) => self.schedule_accessible(args, events),
-            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args, None, events),
+            DirectoryCommand::ScheduleAccessible(args) => self.schedule_accessible(args, options, events),
+            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args, None, options, events),
             DirectoryCommand::ScheduleInTour(args) => {
-                self.schedule_overlapping(&args.schedule, Some(args.tour), events)
+                self.schedule_overlapping(&args.schedule, Some(args.tour), options, events)
             }
             DirectoryCommand::CreateTour(args) => self.create_tour(args),
             DirectoryCommand::MoveShowtime(args) => self.move_showtime(args, events),
@@ -352,6 +361,7 @@ impl StateMachine for Directory {
 
     fn apply(&mut self, at: Timestamp, batch: &[Envelope<DirectoryCommand>]) -> Vec<Reply> {
         self.state.advance(at);
+        self.demand.coming.advance(self.state.now);
         self.state.evict_events();
         batch.iter().map(|envelope| self.apply_one(envelope)).collect()
     }

@@ -40,6 +40,14 @@ pub(super) struct ScheduleOptions<'a> {
     pub(super) replaced: &'a [ShowtimeId],
     /// The tour whose dates they become.
     pub(super) tour: Option<TourTarget>,
+    /// The organiser's estimate for each of them.
+    pub(super) expected_buyers: Option<u64>,
+}
+
+impl ScheduleOptions<'_> {
+    pub(super) fn expecting(expected_buyers: Option<u64>) -> Self {
+        Self { expected_buyers, ..Self::default() }
+    }
 }
 
 /// The time between two start times, or `None` if they are too far apart to overlap.
@@ -90,10 +98,11 @@ impl Directory {
     pub(super) fn schedule_accessible(
         &mut self,
         args: &ScheduleAccessible,
+        options: ScheduleOptions<'_>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         check_accessible_hours(args.hours)?;
-        let outcome = self.schedule_planned(&args.planned, ScheduleOptions::default(), events)?;
+        let outcome = self.schedule_planned(&args.planned, options, events)?;
         self.record_accessible_hours(&outcome, args.hours);
         Ok(outcome)
     }
@@ -102,6 +111,7 @@ impl Directory {
         &mut self,
         args: &ScheduleOverlapping,
         tour: Option<TourTarget>,
+        options: ScheduleOptions<'_>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         args.hours.map_or(Ok(()), check_accessible_hours)?;
@@ -128,6 +138,7 @@ impl Directory {
             tour,
             beside: &args.beside,
             replaced: &args.replaced,
+            expected_buyers: options.expected_buyers,
         };
         let layout = |record: &ShowtimeRecord| (record.venue, record.seat_map_version);
         let original = args.original.and_then(|id| Some((id, layout(self.showtimes.get(&id)?))));
@@ -280,6 +291,7 @@ impl Directory {
         });
         self.successors.insert(old, successor);
         self.replaced.insert((successor, old));
+        self.inherit_expected_buyers(old, successor);
         events.push_group(Event::ShowtimeArchived { showtime: old });
     }
 

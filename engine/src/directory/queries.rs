@@ -8,6 +8,7 @@ use crate::{
     QueryStep, ShowtimeId, Timestamp, VenueId,
 };
 use std::ops::Bound;
+use std::sync::Arc;
 
 /// Events per page, if the filter sets no limit.
 const EVENTS_LIMIT: usize = 100;
@@ -100,6 +101,8 @@ impl Directory {
                 DirectoryAnswer::ExpectsContinuousBackup(self.expects_continuous_backup.get() == Some(true))
             }
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.last_backup.get()),
+            DirectoryQuery::ExpectedBuyers(ids) => return self.expected_buyers_of(ids.as_slice().into()),
+            DirectoryQuery::GroupUsage => DirectoryAnswer::GroupUsage(self.group_usage()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::GroupOccupancy(id) => DirectoryAnswer::GroupOccupancy(self.group_occupancy(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),
@@ -160,6 +163,20 @@ impl Directory {
                 Box::new(ids.filter_map(|key| Some((key, directory.showtimes.get(&key.1)?.clone()))))
             },
             DirectoryAnswer::Showtimes,
+        )
+    }
+
+    fn expected_buyers_of(&self, ids: Arc<[ShowtimeId]>) -> QueryStep<Self> {
+        self.list(
+            None::<usize>,
+            Vec::new(),
+            cost::COPY,
+            move |directory, after| {
+                let ids = Arc::clone(&ids);
+                let rest = after.map_or(0, |at| at + 1)..ids.len();
+                Box::new(rest.map(move |at| (at, directory.expected_buyers(ids[at]).map(|buyers| (ids[at], buyers)))))
+            },
+            |found| DirectoryAnswer::ExpectedBuyers(found.into_iter().flatten().collect()),
         )
     }
 

@@ -53,6 +53,8 @@ const TABLES: Schema<Directory> = Schema(&[
     table!(0xb1, last_job),
     table!(0xc1, tours.all),
     table!(0xc2, tours.last_number),
+    table!(0xc3, demand.stated),
+    table!(0xc4, demand.draft_places),
     table!(0xd0, roster.key_owners.owners),
     table!(0xd1, roster.key_owners.reviews),
     table!(0xd8, roster.credits.all),

@@ -4,6 +4,7 @@
 //!   provisioning ──created in its shard──▶ active ──▶ archived
 //! ```
 
+use super::groups::NewShowtimes;
 use super::overlap::ScheduleOptions;
 use super::{Directory, check_version};
 use crate::group_state::Events;
@@ -30,7 +31,8 @@ impl Directory {
         check_prices(&venue.map, &args.prices)?;
         check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_venue_is_free(venue, Some(args.event), &[args.starts_at], named)?;
-        let mut groups = self.choose_groups(None, 1, named.is_hot)?;
+        let mut groups =
+            self.choose_groups(NewShowtimes { is_hot: named.is_hot, tour: named.tour, ..NewShowtimes::ONE })?;
         self.place_replacements(&mut groups, (venue, &[args.starts_at]), None, named)?;
         let chosen = groups[0];
         let organisation = event.organisation;

@@ -6,6 +6,7 @@ mod catalogue;
 mod cluster;
 pub(super) mod commands;
 mod coverage;
+mod demand;
 mod determinism;
 mod drafts;
 mod golden;

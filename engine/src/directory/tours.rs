@@ -1,6 +1,6 @@
 //! `CreateTour` and `ScheduleInTour`: the ids and the group of a tour and of its dates. The shard has all else.
 
-use super::groups::ChosenGroup;
+use super::groups::{ChosenGroup, NewShowtimes};
 use super::{Directory, check_capacity};
 use crate::storage::optional_field::OptionalField;
 use crate::storage::stored_map::StoredMap;
@@ -59,7 +59,8 @@ impl Directory {
     pub(super) fn create_tour(&mut self, args: &CreateTour) -> Result<Outcome, Refusal> {
         let organisation = self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?.organisation;
         let target = TourTarget::New(args.dedicated_until);
-        let chosen = self.choose_groups(None, 1, args.dedicated_until.is_some())?[0];
+        let is_hot = args.dedicated_until.is_some();
+        let chosen = self.choose_groups(NewShowtimes { is_hot, tour: Some(target), ..NewShowtimes::ONE })?[0];
         self.check_tour(target, chosen, Some(args.event), 0, &[])?;
 
         Ok(Outcome::TourCreated { tour: self.find_or_create_tour(target, chosen, organisation, args.event) })
@@ -98,7 +99,12 @@ impl Directory {
         };
         let load = self.index.load(group);
         let max = self.state.bounds.group_showtimes_max;
-        check_capacity("showtimes of all groups", load.showtimes + load.drafts + count, max + 1)
+        let what = if self.state.rules().spreads_by_demand {
+            "showtimes of the tour's group"
+        } else {
+            "showtimes of all groups"
+        };
+        check_capacity(what, load.showtimes + load.drafts + count, max + 1)
     }
 
     pub(super) fn find_or_create_tour(
@@ -117,6 +123,7 @@ impl Directory {
         self.tours.last_number.set(Some(number));
         self.tours.all.insert(id, TourRecord { organisation, event, next_date: 0 });
         self.tours.by_event.insert((event, id));
+        self.update_demand(id.first_round());
         if let Some(until) = dedicated_until
             && chosen.is_dedicated
         {
@@ -136,7 +143,7 @@ impl Directory {
         id.tour().is_some_and(|tour| tour.first_round() == id && self.tours.all.contains_key(&tour))
     }
 
-    fn dates_of(&self, tour: TourId) -> impl Iterator<Item = &ShowtimeRecord> {
+    pub(super) fn dates_of(&self, tour: TourId) -> impl Iterator<Item = &ShowtimeRecord> {
         self.showtimes.range(tour.date_ids()).map(|(_, record)| record)
     }
 

@@ -35,6 +35,7 @@ impl Directory {
         };
         self.venues.insert(venue, record);
         self.index.venues.insert((args.organisation, venue));
+        self.index.add_seat_map(venue, 1, &args.map);
         self.cluster_dirty = true;
         self.dirty_venues.insert(venue);
         self.dirty_seat_maps.insert((venue, 1));
@@ -72,6 +73,7 @@ impl Directory {
             if venue.seat_map_version != version {
                 self.seat_maps.insert((args.venue, venue.seat_map_version), venue.map.clone());
                 self.dirty_seat_maps.insert((args.venue, version));
+                self.index.add_seat_map(args.venue, version, &changed.map);
             }
             self.dirty_venues.insert(args.venue);
             events.push_group(Event::VenueUpdated { venue: args.venue, version });

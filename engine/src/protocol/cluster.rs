@@ -4,6 +4,9 @@ use crate::{GroupId, Millis, NodeNumber, NodeState, ShowtimeId, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+/// A sale is large from this many [expected buyers](crate::GetExpectedBuyers).
+pub const LARGE_SALE_BUYERS: u64 = 10_000;
+
 /// Sets the number of shard groups, which are numbered 1 to `count`. The count never decreases. New groups receive
 /// showtimes immediately, so use [`PlanGroups`] to grow a running cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -193,6 +196,29 @@ pub struct GroupRecord {
     pub group: GroupId,
     /// The number of unarchived showtimes in the group.
     pub showtimes: u64,
+}
+
+/// How much of its limit on showtimes a shard group uses.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GroupUsage {
+    /// The group.
+    pub group: GroupId,
+    /// Its showtimes and drafts, including past and archived ones, and the room that its coming tours reserve.
+    pub used: u64,
+    /// The limit, which the reserved room may exceed.
+    pub max: u64,
+}
+
+impl GroupUsage {
+    /// Whether the group gets no new sales.
+    pub const fn is_full(&self) -> bool {
+        self.used >= self.max
+    }
+
+    /// Whether the group has used nine tenths of its limit or more.
+    pub const fn is_nearly_full(&self) -> bool {
+        self.used >= self.max - self.max / 10
+    }
 }
 
 impl NodeRecord {

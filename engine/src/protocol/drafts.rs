@@ -25,6 +25,19 @@ pub struct PutDraft {
     pub plan: String,
 }
 
+/// Like [`PutDraft`], and says how much the draft adds to its group's coming demand. Needs level 7.
+///
+/// The idempotency check compares only `draft`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PutDraftWithDemand {
+    /// The draft.
+    pub draft: PutDraft,
+    /// The organiser's estimate: see [`GetExpectedBuyers`](crate::GetExpectedBuyers).
+    pub expected_buyers: Option<u64>,
+    /// The chosen venue. One that does not exist has no places.
+    pub venue: Option<VenueId>,
+}
+
 /// One date of a planned event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedDate {

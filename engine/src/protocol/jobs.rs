@@ -40,6 +40,16 @@ pub struct BeginJob {
     pub options: Vec<JobOption>,
 }
 
+impl BeginJob {
+    /// The value of the first [`JobOption::ExpectedBuyers`].
+    pub(crate) fn expected_buyers(&self) -> Option<u64> {
+        self.options.iter().find_map(|option| match *option {
+            JobOption::ExpectedBuyers(buyers) => Some(buyers),
+            _ => None,
+        })
+    }
+}
+
 /// A command that can begin a job. A separate list keeps commands from nesting.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FirstCommand {
@@ -101,6 +111,9 @@ pub enum JobOption {
     CorrectedStart(ShowtimeId, Timestamp, Timestamp),
     /// Like `Showtime`, and gives it its venue's plan, if that still has this version. Needs level 6.
     CurrentPlan(ShowtimeId, u32),
+    /// The organiser's estimate for each showtime that the first command creates or moves, or for its tour: see
+    /// [`GetExpectedBuyers`](crate::GetExpectedBuyers). Needs level 7.
+    ExpectedBuyers(u64),
 }
 
 /// Deletes a job. Idempotent.

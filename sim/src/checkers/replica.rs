@@ -119,6 +119,8 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::Organisations(_)
         | DirectoryAnswer::Drafts(_)
         | DirectoryAnswer::Tours(_)
+        | DirectoryAnswer::ExpectedBuyers(_)
+        | DirectoryAnswer::GroupUsage(_)
         | DirectoryAnswer::Venues(_)
         | DirectoryAnswer::Succession { .. }
         | DirectoryAnswer::Nodes(_)

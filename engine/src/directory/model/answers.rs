@@ -22,6 +22,7 @@ impl Model {
             DirectoryQuery::LastBackup,
             DirectoryQuery::ExpectsContinuousBackup,
             DirectoryQuery::GroupPlan,
+            DirectoryQuery::GroupUsage,
             DirectoryQuery::TokenKeys,
             DirectoryQuery::PassKeys,
             DirectoryQuery::Organisations,
@@ -83,7 +84,10 @@ impl Model {
         };
         questions.push(DirectoryQuery::Profiles((0..9).flat_map(of).collect()));
         let drafts = self.drafts.iter().map(|draft| draft.showtime).chain([unknown]);
-        questions.extend(drafts.map(DirectoryQuery::Draft));
+        questions.extend(drafts.clone().map(DirectoryQuery::Draft));
+        let rounds = self.tours.iter().map(|it| it.0.round(3)).chain([TourId::new(GroupId(1), 99).first_round()]);
+        let sales = self.showtimes.iter().map(|record| record.showtime).chain(drafts).chain(rounds);
+        questions.push(DirectoryQuery::ExpectedBuyers(sales.collect()));
         for number in 0..9 {
             questions.push(DirectoryQuery::User(UserId(number)));
             let email = format!("U{number}@Example.org");
@@ -183,6 +187,10 @@ impl Model {
                 DirectoryAnswer::ExpectsContinuousBackup(self.expects_continuous_backup)
             }
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.backups.iter().max().copied()),
+            DirectoryQuery::ExpectedBuyers(ids) => DirectoryAnswer::ExpectedBuyers(
+                ids.iter().filter_map(|&id| Some((id, self.expected_buyers(id)?))).collect(),
+            ),
+            DirectoryQuery::GroupUsage => DirectoryAnswer::GroupUsage(self.group_usage()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::GroupOccupancy(id) => DirectoryAnswer::GroupOccupancy(self.group_occupancy(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.level),

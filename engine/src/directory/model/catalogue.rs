@@ -234,7 +234,10 @@ impl Model {
         }
         check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_venue_is_free(&venue, Some(args.event), &[args.starts_at], said)?;
-        let groups = self.choose_groups(None, 1, said.is_hot)?;
+        let groups = match said.tour {
+            Some(target) => self.choose_tour_groups(None, 1, target)?,
+            None => self.choose_groups(None, 1, said.is_hot, 0)?,
+        };
         let chosen = self.place_replacements(groups, (&venue, &[args.starts_at]), None, said)?[0];
         let (group, is_kept) = chosen;
         let showtime = if let Some(target) = said.tour {

@@ -38,7 +38,7 @@ impl Model {
         let showtime = match known {
             Some(draft) => draft.showtime,
             None => {
-                let group = self.choose_groups(None, 1, false)?[0].0;
+                let group = self.choose_groups(None, 1, false, 0)?[0].0;
                 let theirs = self.drafts.iter().filter(|draft| draft.organisation == args.organisation).count();
                 check_capacity("drafts", theirs, self.bounds.drafts_max)?;
                 self.last_showtime_number += 1;
@@ -48,6 +48,7 @@ impl Model {
         let PutDraft { organisation, event, plan, .. } = args.clone();
         let version = version + 1;
         self.drafts.retain(|draft| draft.showtime != showtime);
+        self.draft_buyers.remove(&showtime);
         self.drafts.push(DraftRecord { showtime, organisation, event, plan, changed_at: self.now, version });
         Ok(Outcome::DraftStored { draft: showtime, version })
     }
@@ -89,7 +90,10 @@ impl Model {
         if draft.event.is_none() {
             check_capacity("events", self.events.len(), self.bounds.events_max)?;
         }
-        let groups = self.choose_groups(Some(args.draft), count - 1, overlaps.is_hot)?;
+        let groups = match overlaps.tour {
+            Some(target) => self.choose_tour_groups(Some(args.draft), count - 1, target)?,
+            None => self.choose_groups(Some(args.draft), count - 1, overlaps.is_hot, self.new_demand(&venue))?,
+        };
         let groups = self.place_replacements(groups, (&venue, &starts), Some(args.draft), overlaps)?;
         let first = groups[0];
         overlaps.tour.map(|tour| self.check_tour(tour, first, draft.event, count, &overlaps.replaced)).transpose()?;

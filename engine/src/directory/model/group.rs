@@ -46,6 +46,7 @@ fn unwrap_planned(planned: &Planned) -> DirectoryCommand {
 fn is_same_request(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
     let first = |command: &DirectoryCommand| match command {
         DirectoryCommand::BeginJob(args) => args.first.as_ref().map_or(command.clone(), FirstCommand::to_command),
+        DirectoryCommand::PutDraftWithDemand(args) => DirectoryCommand::PutDraft(args.draft.clone()),
         _ => command.clone(),
     };
     match (&first(one), &first(other)) {

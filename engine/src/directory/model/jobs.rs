@@ -33,11 +33,18 @@ impl Model {
         if own.len() == self.bounds.jobs_max || own.iter().map(|job| job.payload.len()).sum::<usize>() >= 1_048_576 {
             return Err(Refusal::AtCapacity { what: "unfinished jobs".into() });
         }
-        let outcome = first.map(|first| self.execute(&first.to_command())).transpose()?;
+        self.job_buyers =
+            options.iter().find_map(|it| if let JobOption::ExpectedBuyers(n) = it { Some(*n) } else { None });
+        let outcome = first.map(|first| self.execute(&first.to_command())).transpose();
+        let buyers = self.job_buyers.take();
+        let outcome = outcome?;
         let mut showtimes: Vec<_> = self.showtimes[known..].iter().map(|record| record.showtime).collect();
         showtimes.extend(moved.as_ref().map(|moved| moved.showtime));
         if let Some(Outcome::TourCreated { tour }) = outcome {
             showtimes.push(tour.first_round());
+        }
+        for id in &showtimes {
+            self.stated_buyers.extend(buyers.map(|buyers| (id.tour().map_or(*id, TourId::first_round), buyers)));
         }
         for option in options {
             match option {
@@ -64,7 +71,7 @@ impl Model {
                     }
                 }
                 JobOption::KeyExpiry(key, ends_at) => self.roster.set_key_expiry(organisation, key, ends_at, self.now),
-                JobOption::Exclusive => {}
+                JobOption::Exclusive | JobOption::ExpectedBuyers(_) => {}
                 JobOption::CorrectedStart(showtime, from, to) => {
                     let record = self.showtimes.iter_mut().find(|it| it.showtime == showtime);
                     if let Some(record) = record.filter(|it| it.organisation == organisation && it.starts_at == from) {

@@ -3,7 +3,7 @@
 //! equal the model's.
 //!
 //! The commands are grouped by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`],
-//! [`identity`], [`staff`], [`cluster`], [`scaling`] and [`group`]. In tests, `answers` answers queries, and `random`
+//! [`identity`], [`staff`], [`cluster`], [`scaling`], [`demand`] and [`group`]. In tests, `answers` answers queries, and `random`
 //! applies random commands to the state machine and the model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -14,6 +14,7 @@ mod amend;
 mod answers;
 mod catalogue;
 mod cluster;
+mod demand;
 mod drafts;
 mod group;
 mod identity;
@@ -127,6 +128,12 @@ pub struct Model {
     last_job: u64,
     /// Each tour with its event, oldest first.
     pub(super) tours: Vec<(TourId, EventId)>,
+    /// The organisers' estimates for showtimes, and for tours under their first rounds.
+    stated_buyers: BTreeMap<ShowtimeId, u64>,
+    /// The expected buyers of drafts, including former ones.
+    draft_buyers: BTreeMap<ShowtimeId, u64>,
+    /// The estimate of the job whose first command is being executed.
+    job_buyers: Option<u64>,
 }
 
 fn bounds(field: &str, reason: impl Into<String>) -> Refusal {
@@ -218,6 +225,9 @@ impl Model {
             jobs: Vec::new(),
             last_job: 0,
             tours: Vec::new(),
+            stated_buyers: BTreeMap::new(),
+            draft_buyers: BTreeMap::new(),
+            job_buyers: None,
         }
     }
 
@@ -254,6 +264,7 @@ impl Model {
             Self::execute_rooms,
             Self::execute_jobs,
             Self::execute_tours,
+            Self::execute_demand,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -175,6 +175,9 @@ impl Model {
             self.showtimes[at].state = ShowtimeState::Archived;
             self.showtimes[at].version += 1;
             self.successors.push((*old, successor.showtime));
+            if let (Some(&buyers), None) = (self.stated_buyers.get(old), successor.showtime.tour()) {
+                self.stated_buyers.entry(successor.showtime).or_insert(buyers);
+            }
             self.emit(Event::ShowtimeArchived { showtime: *old });
         }
         Ok(outcome)

@@ -343,6 +343,12 @@ impl CommandGenerator {
                 matches!(command, DirectoryCommand::ScheduleOverlapping(_) | DirectoryCommand::ScheduleInTour(_))
             });
             like(|command| matches!(command, DirectoryCommand::ActivateShowtime(_) | DirectoryCommand::PutDraft(_)));
+        } else if seed % 20 / 2 == 6 {
+            // Spread sales by their demand, which tours and drafts add to.
+            planned.push(DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+            like(|command| matches!(command, DirectoryCommand::CreateTour(_) | DirectoryCommand::ScheduleInTour(_)));
+            like(|command| matches!(command, DirectoryCommand::PutDraftWithDemand(_)));
+            like(|command| matches!(command, DirectoryCommand::BeginJob(_) | DirectoryCommand::FinishJob(_)));
         } else if seed % 80 < 6 {
             // Store many settings.
             like(|command| matches!(command, DirectoryCommand::PutSetting(_)));

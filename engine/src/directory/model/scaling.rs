@@ -57,7 +57,7 @@ impl Model {
         self.showtimes.iter().find(|record| record.showtime == id)?;
         Some(GroupOccupancy {
             others: self.upcoming_count(id.group(), Some(id)),
-            elsewhere: self.dedicated_group(None, &[]).map(|group| self.upcoming_count(group, None)),
+            elsewhere: self.dedicated_group(None, &[], None).map(|group| self.upcoming_count(group, None)),
             kept: self.group_plan().kept.get(&id.group()).copied(),
         })
     }
@@ -83,11 +83,39 @@ impl Model {
         drafts.count() + chosen.iter().filter(|(other, _)| *other == group).count()
     }
 
-    /// The groups below their showtime limit, which includes archived showtimes.
-    fn groups_with_capacity(&self, draft: Option<ShowtimeId>, chosen: &[GroupChoice]) -> Vec<GroupId> {
-        let shown = |group| self.showtimes.iter().filter(|showtime| showtime.showtime.group() == group).count();
+    /// A group's showtimes, including archived ones, and the room for its coming tours and `new_tours` more.
+    fn used_room(&self, group: GroupId, pending: usize, new_tours: usize) -> usize {
+        let shown = self.showtimes.iter().filter(|showtime| showtime.showtime.group() == group).count();
+        let reserved = match self.tour_count(group) + new_tours {
+            0 => 0,
+            tours => self.bounds.reserved_for_tours_min.max(tours * self.bounds.reserved_per_tour),
+        };
+        shown + pending + reserved
+    }
+
+    fn tour_count(&self, group: GroupId) -> usize {
+        self.coming_tours().filter(|tour| tour.group() == group).count()
+    }
+
+    #[cfg(test)]
+    pub(super) fn group_usage(&self) -> Vec<GroupUsage> {
+        let usage = |group| {
+            let used = self.used_room(group, self.pending_count(group, None, &[]), 0) as u64;
+            GroupUsage { group, used, max: self.bounds.group_showtimes_max as u64 }
+        };
+        (1..=self.groups).map(GroupId).map(usage).collect()
+    }
+
+    /// The groups with room for one showtime, or for a new tour with that many dates.
+    fn groups_with_room(
+        &self,
+        draft: Option<ShowtimeId>,
+        chosen: &[GroupChoice],
+        dates: Option<usize>,
+    ) -> Vec<GroupId> {
         let has_room = |&group: &GroupId| {
-            shown(group) + self.pending_count(group, draft, chosen) < self.bounds.group_showtimes_max
+            let pending = self.pending_count(group, draft, chosen) + dates.unwrap_or(1);
+            self.used_room(group, pending, usize::from(dates.is_some())) <= self.bounds.group_showtimes_max
         };
         (1..=self.groups).map(GroupId).filter(has_room).collect()
     }
@@ -97,15 +125,52 @@ impl Model {
         self.group_plan().kept.into_keys().chain(new).collect()
     }
 
-    fn dedicated_group(&self, draft: Option<ShowtimeId>, chosen: &[GroupChoice]) -> Option<GroupId> {
+    fn dedicated_group(
+        &self,
+        draft: Option<ShowtimeId>,
+        chosen: &[GroupChoice],
+        dates: Option<usize>,
+    ) -> Option<GroupId> {
         let kept = self.reserved_groups(chosen);
-        let mut free = self.groups_with_capacity(draft, chosen);
+        let mut free = self.groups_with_room(draft, chosen, dates);
         free.retain(|group| !kept.contains(group) && kept.len() < self.groups as usize / 2);
         // Only the first showtime corresponds to the draft.
         let own = if chosen.is_empty() { draft } else { None };
+        let sales = |group| self.upcoming_count(group, own) + self.tour_count(group) as u64;
         free.reverse();
-        free.sort_by_key(|&group| (self.upcoming_count(group, own), own.is_none_or(|own| own.group() != group)));
+        free.sort_by_key(|&group| (sales(group), own.is_none_or(|own| own.group() != group)));
         free.first().copied()
+    }
+
+    /// The best of these groups for an ordinary sale. Each showtime that was chosen before has `new_demand`.
+    fn usual_group(
+        &self,
+        groups: Vec<GroupId>,
+        draft: Option<ShowtimeId>,
+        chosen: &[GroupChoice],
+        new_demand: u64,
+    ) -> Option<GroupId> {
+        let free = self.groups / self.bounds.groups_per_free;
+        let kept = self.reserved_groups(chosen);
+        let mut sales = Vec::new();
+        if self.level >= 7 {
+            sales.extend(self.coming_demand(draft));
+            sales.extend(chosen.iter().map(|it| (it.0, new_demand)));
+        }
+        let demand = |group: GroupId| sales.iter().filter(|it| it.0 == group).map(|it| it.1).sum::<u64>();
+        let load = |group: GroupId| self.load(group.0) + self.pending_count(group, draft, chosen) as u64;
+        let rank = |&group: &GroupId| (kept.contains(&group), group.0 + free > self.groups, demand(group), load(group));
+        groups.into_iter().min_by_key(rank)
+    }
+
+    fn check_room_in_cluster(&self, count: usize) -> Result<(), Refusal> {
+        if self.groups == 0 {
+            return Err(Refusal::NoGroups);
+        }
+        if self.showtimes.len() + self.drafts.len() + count > self.bounds.showtimes_max {
+            return Err(Refusal::AtCapacity { what: "showtimes".into() });
+        }
+        Ok(())
     }
 
     /// Chooses a group for the draft's showtime, if any, and then for each of `count` more showtimes.
@@ -114,29 +179,42 @@ impl Model {
         draft: Option<ShowtimeId>,
         count: usize,
         is_hot: bool,
+        new_demand: u64,
     ) -> Result<Vec<GroupChoice>, Refusal> {
-        if self.groups == 0 {
-            return Err(Refusal::NoGroups);
-        }
-        if self.showtimes.len() + self.drafts.len() + count > self.bounds.showtimes_max {
-            return Err(Refusal::AtCapacity { what: "showtimes".into() });
-        }
-        let free = self.groups / self.bounds.groups_per_free;
+        self.check_room_in_cluster(count)?;
         let mut chosen: Vec<GroupChoice> = Vec::new();
         while chosen.len() < count + draft.iter().len() {
-            let mut usual = self.groups_with_capacity(draft, &chosen);
-            let kept = self.reserved_groups(&chosen);
-            let load = |group: GroupId| self.load(group.0) + self.pending_count(group, draft, &chosen) as u64;
-            usual.sort_by_key(|&group| (kept.contains(&group), group.0 + free > self.groups, load(group)));
             let usual = match draft {
                 Some(draft) if chosen.is_empty() => Some(draft.group()),
-                _ => usual.first().copied(),
+                _ => self.usual_group(self.groups_with_room(draft, &chosen, None), draft, &chosen, new_demand),
             };
-            let own = if is_hot { self.dedicated_group(draft, &chosen) } else { None };
+            let own = if is_hot { self.dedicated_group(draft, &chosen, None) } else { None };
             let group = own.or(usual).ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?;
             chosen.push((group, own.is_some()));
         }
         Ok(chosen)
+    }
+
+    /// The same for the dates of a tour.
+    pub(super) fn choose_tour_groups(
+        &self,
+        draft: Option<ShowtimeId>,
+        count: usize,
+        target: TourTarget,
+    ) -> Result<Vec<GroupChoice>, Refusal> {
+        let is_hot = matches!(target, TourTarget::New(Some(_)));
+        if self.level < 7 {
+            return self.choose_groups(draft, count, is_hot, 0);
+        }
+        self.check_room_in_cluster(count)?;
+        let dates = count + draft.iter().len();
+        if let TourTarget::Existing(tour) = target {
+            return Ok(vec![(tour.group(), false); dates]);
+        }
+        let usual = self.usual_group(self.groups_with_room(draft, &[], Some(dates)), draft, &[], 0);
+        let own = if is_hot { self.dedicated_group(draft, &[], Some(dates)) } else { None };
+        let group = own.or(usual).ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?;
+        Ok(vec![(group, own.is_some()); dates])
     }
 
     /// Reserves a new showtime's group until a week after its sale opens, or until the showtime starts if that is

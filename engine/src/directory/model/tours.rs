@@ -11,7 +11,7 @@ impl Model {
             DirectoryCommand::CreateTour(args) => {
                 self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?;
                 let target = TourTarget::New(args.dedicated_until);
-                let chosen = self.choose_groups(None, 1, args.dedicated_until.is_some())?[0];
+                let chosen = self.choose_tour_groups(None, 1, target)?[0];
                 self.check_tour(target, chosen, Some(args.event), 0, &[])?;
                 Ok(Some(Outcome::TourCreated { tour: self.find_or_create_tour(target, chosen, args.event) }))
             }
@@ -22,7 +22,7 @@ impl Model {
         }
     }
 
-    fn dates_of(&self, tour: TourId) -> impl Iterator<Item = &ShowtimeRecord> {
+    pub(super) fn dates_of(&self, tour: TourId) -> impl Iterator<Item = &ShowtimeRecord> {
         self.showtimes.iter().filter(move |it| it.showtime.tour() == Some(tour))
     }
 
@@ -49,7 +49,8 @@ impl Model {
         }
         let ids = self.showtimes.iter().map(|it| it.showtime).chain(self.drafts.iter().map(|it| it.showtime));
         let load = ids.filter(|it| it.group() == group).count();
-        check_capacity("showtimes of all groups", load + count, self.bounds.group_showtimes_max + 1)
+        let what = if self.level >= 7 { "showtimes of the tour's group" } else { "showtimes of all groups" };
+        check_capacity(what, load + count, self.bounds.group_showtimes_max + 1)
     }
 
     pub(super) fn find_or_create_tour(&mut self, target: TourTarget, chosen: GroupChoice, event: EventId) -> TourId {

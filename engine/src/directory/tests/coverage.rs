@@ -8,7 +8,8 @@ use crate::testing::precedence::name_of;
 use crate::testing::transcript::{lines, matches_refusal, refusals};
 use std::collections::BTreeMap;
 
-const TRANSCRIPTS: [&str; 13] = [
+const TRANSCRIPTS: [&str; 14] = [
+    include_str!("demand.rs"),
     include_str!("tours.rs"),
     include_str!("jobs.rs"),
     include_str!("rooms.rs"),

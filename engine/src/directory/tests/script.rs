@@ -143,13 +143,17 @@ pub(super) fn state(text: &str) -> NodeState {
     states.into_iter().find(|state| state.as_str() == text).unwrap_or_else(|| panic!("no such state: {text}"))
 }
 
-/// Parses a showtime id: `g2/3` is showtime 3 in group 2.
+/// Parses a showtime id: `g2/3` is showtime 3 in group 2, `g2/3d1` a date of tour 3, and `g2/3r1` its first round.
 pub(super) fn showtime_id(text: &str) -> ShowtimeId {
     let (group, counter) =
         text.strip_prefix('g').and_then(|text| text.split_once('/')).expect("a showtime is like g1/1");
     if let Some((tour, date)) = counter.split_once('d') {
         return TourId::new(GroupId(group.parse().unwrap()), tour.parse().unwrap())
             .date(date.parse::<u16>().unwrap() - 1);
+    }
+    if let Some((tour, round)) = counter.split_once('r') {
+        return TourId::new(GroupId(group.parse().unwrap()), tour.parse().unwrap())
+            .round(round.parse::<u8>().unwrap() - 1);
     }
     ShowtimeId::new(GroupId(group.parse().unwrap()), counter.parse().unwrap())
 }
@@ -233,6 +237,10 @@ DirectoryAnswer::ExpectsContinuousBackup(is_expected) => is_expected.to_string()
         }
         DirectoryAnswer::GroupOccupancy(company) => company.map_or("none".into(), |GroupOccupancy { others, elsewhere, kept }| {
             format!("{others} others, elsewhere {elsewhere:?}, kept: {}", show_list(kept.as_slice(), show_reservation))
+        }),
+        DirectoryAnswer::ExpectedBuyers(buyers) => show_list(&Vec::from_iter(buyers.values()), ToString::to_string),
+        DirectoryAnswer::GroupUsage(groups) => show_list(groups, |it| {
+            format!("{} uses {}{}", it.group, it.used, if it.is_full() { ", full" } else { "" })
         }),
         DirectoryAnswer::Catalogue(part) => format!("{part:?}"),
         DirectoryAnswer::AccessibleHours(hours) => hours.map_or("none".into(), |hours| format!("{hours} hours")),
@@ -405,6 +413,8 @@ impl World {
             "groups" => DirectoryQuery::Groups,
             "continuous" => DirectoryQuery::ExpectsContinuousBackup,
             "backup" => DirectoryQuery::LastBackup,
+            "usage" => DirectoryQuery::GroupUsage,
+            "buyers" => DirectoryQuery::ExpectedBuyers(words.plain[1..].iter().map(|it| showtime_id(it)).collect()),
             "plan" => DirectoryQuery::GroupPlan,
             "company" => DirectoryQuery::GroupOccupancy(showtime_id(&words.plain[1])),
             "keys" => DirectoryQuery::TokenKeys,

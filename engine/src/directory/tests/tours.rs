@@ -38,8 +38,8 @@ fn refusals_name_their_cause() {
         0s groups 2                                               => done
         0s date event1 venue1 price=1 map=2                       => refused: version mismatch: the current version is 1, not 2
         0s date g1/9 venue1 price=1 at=5s                         => refused: there is no such showtime
-        0s repeat 13 date event1 venue1 price=1 starts={}1100000s => refused: showtimes are at their limit
-        0s tour event1                                            => refused: showtimes are at their limit
+        0s repeat 13 date event1 venue1 price=1 starts={}1100000s => refused: showtimes of all groups are at their limit
+        0s tour event1                                            => refused: showtimes of all groups are at their limit
     "#]]);
 }
 

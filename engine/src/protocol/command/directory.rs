@@ -122,6 +122,8 @@ pub enum DirectoryCommand {
     ScheduleInTour(Box<crate::ScheduleInTour>),
     /// See [`AmendProfile`](crate::AmendProfile).
     AmendProfile(crate::AmendProfile),
+    /// See [`PutDraftWithDemand`](crate::PutDraftWithDemand).
+    PutDraftWithDemand(crate::PutDraftWithDemand),
 }
 
 impl DirectoryCommand {
@@ -145,7 +147,9 @@ impl DirectoryCommand {
             | Self::ScheduleInTour(_) => true,
             // Earlier layouts of a venue are kept.
             Self::UpdateVenue(args) => args.map.is_some(),
-            Self::PutDraft(args) => args.draft.is_none(),
+            Self::PutDraft(args) | Self::PutDraftWithDemand(crate::PutDraftWithDemand { draft: args, .. }) => {
+                args.draft.is_none()
+            }
             Self::ChangeRoom(args) => matches!(args.change, crate::RoomChange::Create { .. }),
             Self::BeginJob(args) => return args.first.as_ref()?.to_command().growth(),
             _ => false,
@@ -216,7 +220,10 @@ impl DirectoryCommand {
             | Self::PutSetting(_)
             | Self::KeepGroup(_) => (Sender::Any, Needs::level(3)),
             Self::MoveShowtimeFrom(_) | Self::AmendVenue(_) | Self::ChangeRoom(_) => (Sender::Any, Needs::level(4)),
-            Self::BeginJob(args) if matches!(args.first, Some(crate::FirstCommand::AmendProfile(_))) => {
+            Self::BeginJob(args)
+                if matches!(args.first, Some(crate::FirstCommand::AmendProfile(_)))
+                    || args.expected_buyers().is_some() =>
+            {
                 (Sender::Any, Needs::level(7))
             }
             Self::BeginJob(args) if args.options.iter().any(|it| matches!(it, crate::JobOption::CurrentPlan(..))) => {
@@ -228,7 +235,7 @@ impl DirectoryCommand {
             Self::BeginJob(_) | Self::FinishJob(_) => (Sender::Any, Needs::level(5)),
             Self::CreateTour(_) | Self::ScheduleInTour(_) => (Sender::Any, Needs::level(6)),
             Self::ExpectContinuousBackup(_) => (Sender::Operator, Needs::level(6)),
-            Self::AmendProfile(_) => (Sender::Any, Needs::level(7)),
+            Self::AmendProfile(_) | Self::PutDraftWithDemand(_) => (Sender::Any, Needs::level(7)),
         }
     }
 }

@@ -128,6 +128,14 @@ queries! {
         Tour(id: crate::TourId) as GetTour => Tour: Option<Box<crate::TourListing>>;
         /// The tours of an event, oldest first.
         Tours(event: crate::EventId) as GetTours => Tours: Vec<crate::TourId>;
+        /// The buyers that each of these performances, drafts and rounds expects. Unknown ids are left out.
+        ///
+        /// That is the organiser's estimate, or else half of the places, up to 100 million. All rounds of a tour have the
+        /// tour's estimate and the places of its unarchived dates. A sale with a dedicated group expects at least
+        /// [`LARGE_SALE_BUYERS`](crate::LARGE_SALE_BUYERS).
+        ExpectedBuyers(ids: Vec<ShowtimeId>) as GetExpectedBuyers => ExpectedBuyers: BTreeMap<ShowtimeId, u64>;
+        /// How full each shard group is, as of the directory's last command.
+        GroupUsage as GetGroupUsage => GroupUsage: Vec<crate::GroupUsage>;
     }
 }
 
@@ -333,4 +341,8 @@ pub enum DirectoryAnswer {
     Tour(Option<Box<crate::TourListing>>),
     /// The answer to [`DirectoryQuery::Tours`].
     Tours(Vec<crate::TourId>),
+    /// The answer to [`DirectoryQuery::ExpectedBuyers`].
+    ExpectedBuyers(BTreeMap<ShowtimeId, u64>),
+    /// The answer to [`DirectoryQuery::GroupUsage`].
+    GroupUsage(Vec<crate::GroupUsage>),
 }

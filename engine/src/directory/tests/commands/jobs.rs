@@ -28,13 +28,17 @@ fn accepted_first(dice: &mut SeededRng, model: &Model) -> Option<FirstCommand> {
     let name = dice.pick(&["ScheduleOverlapping", "PublishDraft", "MoveShowtime", "CreateTour", "ScheduleInTour"]);
     let command = (ENTRIES.iter().find(|entry| entry.0 == name)?.1.generate)(dice, model);
     model.clone().execute(&command).ok()?;
+    as_first(command)
+}
+
+fn as_first(command: DirectoryCommand) -> Option<FirstCommand> {
     match command {
         DirectoryCommand::ScheduleOverlapping(args) => Some(FirstCommand::ScheduleOverlapping(args)),
         DirectoryCommand::PublishDraft(args) => Some(FirstCommand::PublishDraft(args)),
         DirectoryCommand::MoveShowtime(args) => Some(FirstCommand::MoveShowtime(args)),
         DirectoryCommand::CreateTour(args) => Some(FirstCommand::CreateTour(args)),
         DirectoryCommand::ScheduleInTour(args) => Some(FirstCommand::ScheduleInTour(args)),
-        _ => unreachable!("another command"),
+        _ => None,
     }
 }
 
@@ -60,7 +64,12 @@ fn begin_job() -> Entry {
     let all = vec![JobOption::Showtime(ShowtimeId(9)), JobOption::Exclusive, JobOption::KeyExpiry(1, Timestamp(2))];
     Entry {
         verb: "begin",
+        // `begin event1 … org1 first=overlap buyers=500` begins with `overlap event1 …`.
         read: |words| {
+            if let Some(verb) = words.option("first") {
+                let options = Vec::from_iter(words.number("buyers").map(JobOption::ExpectedBuyers));
+                return begin(words.id("org"), as_first(read(&verb, words)), text_of_len(1), options);
+            }
             let first = words.version().and_then(|it| setting(Some(it)));
             let options = words.option("exclusive").map(|_| JobOption::Exclusive);
             begin(
@@ -90,6 +99,9 @@ fn begin_job() -> Entry {
                 model.showtimes.iter().map(|record| JobOption::Showtime(record.showtime)).collect();
             options.push(JobOption::Exclusive);
             options.retain(|_| dice.one_in(3));
+            if model.level >= 7 {
+                options.extend(super::demand::random_buyers(dice).map(JobOption::ExpectedBuyers));
+            }
             let mut first = accepted_first(dice, model);
             if let Some(last) = model.showtimes.last()
                 && dice.one_in(4)

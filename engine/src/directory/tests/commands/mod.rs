@@ -28,6 +28,7 @@ mod any;
 mod backup;
 mod catalogue;
 mod cluster;
+mod demand;
 mod group;
 mod identity;
 mod jobs;
@@ -82,6 +83,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         rooms::entries(),
         jobs::entries(),
         tours::entries(),
+        demand::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

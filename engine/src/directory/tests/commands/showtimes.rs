@@ -463,7 +463,7 @@ pub(super) fn schedule_at(starts_at: u64) -> DirectoryCommand {
     DirectoryCommand::ScheduleShowtime(ScheduleShowtime { starts_at: Timestamp(starts_at), ..args })
 }
 
-fn put_draft(draft: Option<ShowtimeId>) -> DirectoryCommand {
+pub(super) fn put_draft(draft: Option<ShowtimeId>) -> DirectoryCommand {
     DirectoryCommand::PutDraft(PutDraft {
         by: ADMIN,
         organisation: OrganisationId(1),
