@@ -1,23 +1,25 @@
-//! Cluster administration: `vestibule ctl init | add-node | drain | remove-node | retain-nodes | transfer | groups |
-//! rebalance | finalize-upgrade`.
+//! Cluster administration: `vestibule ctl init | drain | remove-node | retain-nodes | transfer | groups |
+//! finalize-upgrade`.
 
 use crate::cli::{Nodes, WaitArgs};
 use crate::security;
-use anyhow::{Context, bail, ensure};
+use anyhow::{Context, anyhow, bail, ensure};
 use serde_json::{Value, json};
 use std::collections::HashSet;
 use std::mem::{Discriminant, discriminant};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use vestibule_cluster::admin::{Admin, AdminError, HealthIssue, LeaderReport, Overview, Rebalanced, voters};
+use vestibule_cluster::admin::{Admin, AdminError, HealthIssue, LeaderReport, Overview};
 use vestibule_cluster::placement::REPLICAS;
 use vestibule_engine::{GroupId, GroupReservation, NodeRecord, NodeState, Timestamp};
 use vestibule_raft::seams::SystemIds;
 
 /// How often the cluster is read while a command waits.
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(300);
-const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
+pub(super) const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
+/// How many pending changes a time-out lists. Every group may have one.
+const PENDING_LISTED_MAX: usize = 8;
 
 pub(crate) fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
     Ok(Admin::new(security::cluster(nodes)?, Arc::new(SystemIds)))
@@ -33,11 +35,13 @@ pub(crate) fn utc(at: Timestamp) -> String {
 struct Progress {
     kinds: HashSet<Discriminant<HealthIssue>>,
     last_count: Option<(usize, Instant)>,
+    freezes: HashSet<String>,
 }
 
 impl Progress {
-    /// Prints the first difference of each kind, and from time to time their number.
-    fn report(&mut self, differences: &[HealthIssue]) {
+    /// Prints the freezes, the first difference of each kind, and from time to time their number.
+    fn report(&mut self, differences: &[HealthIssue], freezes: &[String]) {
+        freezes.iter().filter(|it| self.freezes.insert((*it).clone())).for_each(|it| eprintln!("{it}"));
         differences.iter().filter(|it| self.kinds.insert(discriminant(it))).for_each(|it| eprintln!("{it}"));
         let count = differences.len();
         if count > 1 && self.last_count.is_none_or(|(last, at)| last != count && at.elapsed() >= PROGRESS_INTERVAL) {
@@ -47,28 +51,55 @@ impl Progress {
     }
 }
 
-/// Waits until the actual placement is the desired one, and `is_done` returns true.
-async fn wait_for_placement(admin: &Admin, until: WaitArgs, is_done: impl Fn(&Overview) -> bool) -> anyhow::Result<()> {
+/// Waits until no change is unfinished and `is_done` returns true, unless the operator does not want to wait. Routine
+/// moves may go on.
+pub(super) async fn finish_change(
+    admin: &Admin,
+    ignore_freeze: bool,
+    until: WaitArgs,
+    is_done: impl Fn(&Overview) -> bool,
+) -> anyhow::Result<()> {
+    if until.no_wait {
+        if ignore_freeze {
+            admin.lift_freezes().await.context("the change is recorded, but the freezes are not lifted")?;
+        }
+        return Ok(());
+    }
     let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
     let mut progress = Progress::default();
     loop {
         let overview = admin.overview().await;
-        let differences = overview.differences();
-        if !overview.placements.is_empty() && differences.is_empty() && is_done(&overview) {
+        let unfinished = overview.unfinished();
+        if !overview.placements.is_empty() && unfinished.is_empty() && is_done(&overview) {
             return Ok(());
         }
+        let freezes = freezes_in_the_way(admin, &overview, ignore_freeze).await;
         if !until.json {
-            progress.report(&differences);
+            progress.report(&unfinished, &freezes);
         }
         if Instant::now() >= deadline {
-            let differences: Vec<String> = differences.iter().map(ToString::to_string).collect();
-            bail!("timed out after {} s; still pending: {}", until.timeout_seconds, differences.join("; "));
+            return Err(timed_out(until, freezes.into_iter().chain(unfinished.iter().map(ToString::to_string))));
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
-fn print_node(until: WaitArgs, record: &NodeRecord) {
+/// Describes the freezes, or else lifts them. A new controller forgets that they were lifted.
+pub(super) async fn freezes_in_the_way(admin: &Admin, overview: &Overview, ignore_freeze: bool) -> Vec<String> {
+    if !ignore_freeze || overview.freezes().is_empty() {
+        return overview.freeze_notices();
+    }
+    Vec::from_iter(admin.lift_freezes().await.err().map(|error| format!("the freezes are not lifted yet: {error}")))
+}
+
+/// The error of a command that stops waiting.
+pub(super) fn timed_out(until: WaitArgs, pending: impl Iterator<Item = String>) -> anyhow::Error {
+    let seconds = until.timeout_seconds;
+    let pending: String = pending.take(PENDING_LISTED_MAX).flat_map(|it| ["\n- ".to_owned(), it]).collect();
+    anyhow!("timed out after {seconds} s. The change continues in the background: see `ctl status`{pending}")
+}
+
+pub(super) fn print_node(until: WaitArgs, record: &NodeRecord) {
     let node = record.node.0;
     let state = record.state.as_str();
     let address = &record.address;
@@ -85,8 +116,12 @@ fn is_drained(overview: &Overview, node: u64) -> bool {
     overview.led().values().all(|led| led.as_ref().is_some_and(is_free))
 }
 
+fn is_removed(overview: &Overview, node: u64) -> bool {
+    overview.nodes.get(&node).is_some_and(|record| record.state == NodeState::Removed)
+}
+
 /// Repeats `attempt` until it succeeds or `deadline` has passed, and prints each new reason for waiting.
-async fn retry<T>(
+pub(super) async fn retry<T>(
     until: WaitArgs,
     deadline: Instant,
     attempt: impl AsyncFn() -> anyhow::Result<T>,
@@ -153,36 +188,17 @@ pub(crate) async fn finalize_upgrade(nodes: Nodes, until: WaitArgs) -> anyhow::R
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn add_node(
+pub(crate) async fn drain(
     nodes: Nodes,
-    id: u64,
-    address: &str,
-    rebalance: bool,
+    id: &str,
+    force: bool,
+    ignore_freeze: bool,
     until: WaitArgs,
 ) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
-    let record = admin.add_node(id, address).await?;
-    if rebalance {
-        admin.rebalance().await?;
-    }
-    if !until.no_wait {
-        wait_for_placement(&admin, until, |overview| {
-            let directory = overview.led().remove(&GroupId::DIRECTORY).flatten();
-            directory.is_some_and(|led| led.status.voters.contains(&id) || led.status.learners.contains(&id))
-        })
-        .await?;
-    }
-    print_node(until, &record);
-    Ok(ExitCode::SUCCESS)
-}
-
-pub(crate) async fn drain(nodes: Nodes, id: &str, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
-    let admin = admin(&nodes)?;
     let id = admin.resolve_node(id).await?;
     let record = admin.drain(id, force).await?;
-    if !until.no_wait {
-        wait_for_placement(&admin, until, |overview| is_drained(overview, id)).await?;
-    }
+    finish_change(&admin, ignore_freeze, until, |overview| is_drained(overview, id)).await?;
     print_node(until, &record);
     Ok(ExitCode::SUCCESS)
 }
@@ -191,21 +207,23 @@ pub(crate) async fn activate(nodes: Nodes, id: &str, until: WaitArgs) -> anyhow:
     let admin = admin(&nodes)?;
     let id = admin.resolve_node(id).await?;
     let record = admin.activate(id).await?;
-    if !until.no_wait {
-        wait_for_placement(&admin, until, |_| true).await?;
-    }
+    finish_change(&admin, false, until, |_| true).await?;
     print_node(until, &record);
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn remove_node(nodes: Nodes, id: &str, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
+pub(crate) async fn remove_node(
+    nodes: Nodes,
+    id: &str,
+    force: bool,
+    ignore_freeze: bool,
+    until: WaitArgs,
+) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let id = admin.resolve_node(id).await?;
     let mut record = admin.remove_node(id, force).await?;
+    finish_change(&admin, ignore_freeze, until, |overview| is_removed(overview, id)).await?;
     if !until.no_wait {
-        let is_removed =
-            |overview: &Overview| overview.nodes.get(&id).is_some_and(|record| record.state == NodeState::Removed);
-        wait_for_placement(&admin, until, is_removed).await?;
         record = admin.nodes().await?.remove(&id).context("the node is no longer in the cluster")?;
     }
     print_node(until, &record);
@@ -215,7 +233,12 @@ pub(crate) async fn remove_node(nodes: Nodes, id: &str, force: bool, until: Wait
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn retain_nodes(nodes: Nodes, retained: &[String], until: WaitArgs) -> anyhow::Result<ExitCode> {
+pub(crate) async fn retain_nodes(
+    nodes: Nodes,
+    retained: &[String],
+    ignore_freeze: bool,
+    until: WaitArgs,
+) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
     let read = async || Ok((admin.nodes().await?, admin.node_names().await?));
@@ -231,12 +254,8 @@ pub(crate) async fn retain_nodes(nodes: Nodes, retained: &[String], until: WaitA
         for &id in &leaving {
             retry(until, deadline, async || Ok(admin.remove_node(id, false).await?)).await?;
         }
-        if !until.no_wait {
-            let are_removed = |overview: &Overview| {
-                leaving.iter().all(|id| overview.nodes.get(id).is_some_and(|it| it.state == NodeState::Removed))
-            };
-            wait_for_placement(&admin, until, are_removed).await?;
-        }
+        let are_removed = |overview: &Overview| leaving.iter().all(|id| is_removed(overview, *id));
+        finish_change(&admin, ignore_freeze, until, are_removed).await?;
     }
     match (until.json, leaving.is_empty(), until.no_wait) {
         (true, ..) => println!("{}", json!({ "nodes": leaving })),
@@ -290,49 +309,6 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
     }
     for (group, kept) in &plan.kept {
         println!("{group} is dedicated to {} until {}.", kept.showtime, utc(kept.until));
-    }
-    Ok(ExitCode::SUCCESS)
-}
-
-/// Fails unless each name belongs to a reachable node that is not leaving.
-async fn require_joined(admin: &Admin, expected: &[String]) -> anyhow::Result<()> {
-    let names = admin.node_names().await?;
-    let overview = admin.quick_overview().await;
-    ensure!(!overview.placements.is_empty(), "the metadata group did not answer, or has not placed the groups yet");
-    let has_joined = |id: u64| {
-        let state = overview.nodes.get(&id).map(|record| record.state);
-        matches!(state, Some(NodeState::Active | NodeState::Draining)) && overview.is_there(id)
-    };
-    for name in expected {
-        ensure!(names.iter().any(|(&id, it)| it == name && has_joined(id)), "{name} has not joined, or is unreachable");
-    }
-    Ok(())
-}
-
-pub(crate) async fn rebalance(nodes: Nodes, wait_for: &[String], until: WaitArgs) -> anyhow::Result<ExitCode> {
-    let admin = admin(&nodes)?;
-    let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
-    if !wait_for.is_empty() {
-        retry(until, deadline, async || require_joined(&admin, wait_for).await).await?;
-    }
-    let Rebalanced { changed, left_out } = admin.rebalance().await?;
-    for node in &left_out {
-        eprintln!("Node {node} was left out because it is unreachable or has a full disk.");
-    }
-    if !until.no_wait {
-        wait_for_placement(&admin, until, |_| true).await?;
-    }
-    if until.json {
-        let placements = changed.iter().map(|record| json!({ "group": record.group.0, "voters": voters(record) }));
-        println!("{}", json!({ "placements": placements.collect::<Vec<_>>(), "leftOut": left_out }));
-    } else if changed.is_empty() && left_out.is_empty() {
-        println!("The groups are spread evenly.");
-    } else if changed.is_empty() {
-        println!("The groups are spread evenly over the other nodes.");
-    } else {
-        for record in &changed {
-            println!("{} is on {:?}.", record.group, voters(record));
-        }
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -3,4 +3,5 @@
 pub(crate) mod cluster_admin;
 pub(crate) mod identity;
 pub(crate) mod local_gateway;
+pub(crate) mod rebalance;
 pub(crate) mod sale;

@@ -12,7 +12,8 @@ use std::path::PathBuf;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum CtlCommand {
-    /// Shows nodes, groups, leaders and their progress. Fails if there is a problem, or a change is not finished.
+    /// Shows nodes with their shares, groups, leaders and their progress. Fails if there is a problem, or a drain,
+    /// removal or repair is not finished.
     Status {
         #[command(flatten)]
         nodes: Nodes,
@@ -60,7 +61,7 @@ pub(crate) enum CtlCommand {
         #[command(flatten)]
         until: WaitArgs,
     },
-    /// Adds a running node to the cluster.
+    /// Adds a running node to the cluster. It gets its share of the groups by itself.
     AddNode {
         #[command(flatten)]
         nodes: Nodes,
@@ -70,7 +71,7 @@ pub(crate) enum CtlCommand {
         /// Address at which the node is reached: host:port, the same as in its `--advertise` or `--listen`.
         #[arg(value_parser = address)]
         address: String,
-        /// Move groups to it at once.
+        /// Start moving groups to it at once, and wait until the nodes are balanced.
         #[arg(long)]
         rebalance: bool,
         #[command(flatten)]
@@ -82,12 +83,14 @@ pub(crate) enum CtlCommand {
         nodes: Nodes,
         /// Node name or id.
         id: String,
-        /// Let the node take groups again. Its former groups come back with the next `ctl rebalance`.
-        #[arg(long)]
+        /// Let the node take groups again. It gets its share back by itself.
+        #[arg(long, conflicts_with = "ignore_freeze")]
         undo: bool,
         /// Proceed even if fewer active nodes remain than the replication factor.
         #[arg(long, conflicts_with = "undo")]
         force: bool,
+        #[command(flatten)]
+        freeze: FreezeArgs,
         #[command(flatten)]
         until: WaitArgs,
     },
@@ -101,6 +104,8 @@ pub(crate) enum CtlCommand {
         #[arg(long)]
         force: bool,
         #[command(flatten)]
+        freeze: FreezeArgs,
+        #[command(flatten)]
         until: WaitArgs,
     },
     /// Scales down: removes every named node except these. Changes nothing if there is no other.
@@ -110,6 +115,8 @@ pub(crate) enum CtlCommand {
         /// Names of the nodes that stay. At least three of them must be active.
         #[arg(required = true, value_name = "NAME", value_delimiter = ',', value_parser = node_name)]
         names: Vec<String>,
+        #[command(flatten)]
+        freeze: FreezeArgs,
         #[command(flatten)]
         hook: HookArgs,
         #[command(flatten)]
@@ -149,13 +156,16 @@ pub(crate) enum CtlCommand {
         #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1024))]
         group: Option<u32>,
     },
-    /// Spreads the groups evenly over the active nodes and their zones.
+    /// Balances the nodes now, shows the progress and waits. The cluster also does this by itself, once its nodes are
+    /// stable.
     Rebalance {
         #[command(flatten)]
         nodes: Nodes,
         /// First wait until the nodes with these names have joined and are reachable: `name,name,…`.
         #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = node_name)]
         wait_for: Vec<String>,
+        #[command(flatten)]
+        freeze: FreezeArgs,
         #[command(flatten)]
         hook: HookArgs,
         #[command(flatten)]
@@ -310,6 +320,14 @@ impl HookArgs {
     pub(crate) fn is_skipped(&self) -> bool {
         self.skip_hook || self.skip_hook_without.iter().any(|name| std::env::var_os(name).is_none())
     }
+}
+
+/// For commands that move replicas.
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct FreezeArgs {
+    /// End the freezes around large openings, so that replicas move now. Their buyers may notice a short pause.
+    #[arg(long)]
+    pub(crate) ignore_freeze: bool,
 }
 
 /// Whether to wait for a change, and how to print the result.

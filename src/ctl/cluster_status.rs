@@ -3,6 +3,7 @@
 use super::backup_status::BackupStatus;
 use super::readiness;
 use crate::admin::cluster_admin::{POLL_INTERVAL, admin, utc};
+use crate::admin::rebalance::balance_json;
 use crate::cli::Nodes;
 use anyhow::Context;
 use serde_json::{Value, json};
@@ -256,6 +257,8 @@ impl Status {
             ));
         }
         notices.extend(overview.detours().into_iter().chain(self.outdated()));
+        notices.extend(overview.balancing_notice().map(str::to_owned));
+        notices.extend(overview.freeze_notices());
         notices.extend(overview.advice().iter().map(ToString::to_string));
         notices
     }
@@ -285,7 +288,7 @@ pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, all: bool, j
                     print_table(&status, all);
                     println!("\n{}", status.verdict());
                 } else {
-                    // Scripts parse the table, so it keeps its released form.
+                    // Scripts parse the table, so it has every group.
                     print_table(&status, true);
                 }
                 return Ok(if is_healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE });
@@ -375,7 +378,7 @@ fn group_json(status: &GroupStatus, leader: u64) -> Value {
         "purgedIndex": status.purged_index, "checkpointedIndex": status.checkpointed_index,
         "lastSequence": status.last_sequence, "voters": status.voters, "learners": status.learners,
         "followers": followers, "level": status.level.max(1), "history": history(status),
-        "costMicros": status.cost_micros,
+        "costMicros": status.cost_micros, "memoryBytes": status.memory_bytes,
     })
 }
 
@@ -418,7 +421,8 @@ fn status_json(whole: &Status) -> Value {
         "placements": overview.placements.values().map(placement).collect::<Vec<_>>(),
         "reports": overview.reports.iter().map(report).collect::<Vec<_>>(),
         "callerCertificateSecondsLeft": overview.caller_certificates(),
-        "differences": faults.iter().map(ToString::to_string).collect::<Vec<_>>(),
+        "balance": balance_json(overview),
+        "differences": faults.iter().chain(&overview.routine_moves()).map(ToString::to_string).collect::<Vec<_>>(),
         "ending": overview.ending().iter().map(ToString::to_string).collect::<Vec<_>>(),
         "filling": overview.filling().iter().map(ToString::to_string).collect::<Vec<_>>(),
         "outdated": whole.outdated(),
@@ -469,7 +473,8 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
     let name_column = column(names.values().map(|name| name.len().max("name".len())).max());
     let name = name_column("name");
     let zone = zone_column("zone");
-    println!(" node  {name}{:<24} state     groups  leads      clock  disk  memory  {zone}version", "address");
+    println!(" node  {name}{:<24} state     groups  leads      clock  disk  memory   share  {zone}version", "address");
+    let shares = overview.share_percents();
     let print = |node: Option<u64>, address: &str, state: &str, report: Result<&StatusResponse, &str>| {
         let name = name_column(node.and_then(|node| names.get(&node)).map_or("", String::as_str));
         let head = format!("{:>5}  {name}{address:<24}", node.map_or_else(|| "?".to_owned(), |node| node.to_string()));
@@ -493,9 +498,12 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
             "ok"
         };
         let memory = memory(status);
+        let share = shares.get(&status.node).map_or_else(|| "-".to_owned(), |percent| format!("{percent} %"));
         let zone = zone_column(&status.zone);
         let version = &status.version;
-        println!("{head} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6}  {zone}{version}");
+        println!(
+            "{head} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6} {share:>7}  {zone}{version}"
+        );
     };
     let members = overview.present();
     for (&node, (address, state)) in &members {
@@ -518,6 +526,9 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
             }
             _ => {}
         }
+    }
+    if !shares.is_empty() {
+        println!("share: the data, load and expected buyers on a node. 100 % is fair for its memory limit.");
     }
 }
 
@@ -547,8 +558,8 @@ fn print_groups(whole: &Status, all: bool) {
         return;
     }
     println!(
-        "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} learners",
-        "group", "leader", "term", "log", "applied", "saved", "lag", "level", "cost", "voters"
+        "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8} {:>10}  {:<12} learners",
+        "group", "leader", "term", "log", "applied", "saved", "lag", "level", "cost", "memory", "voters"
     );
     let list = |nodes: &[u64]| nodes.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
     for (group, led) in groups {
@@ -559,7 +570,7 @@ fn print_groups(whole: &Status, all: bool) {
         };
         let LeaderReport { leader, status } = led;
         println!(
-            "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} {}",
+            "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8} {:>10}  {:<12} {}",
             group.to_string(),
             leader.node,
             status.term,
@@ -569,6 +580,7 @@ fn print_groups(whole: &Status, all: bool) {
             led.lag(),
             status.level.max(1),
             share_of_core(status.cost_micros),
+            format!("{} MiB", status.memory_bytes.div_ceil(1 << 20)),
             list(&status.voters),
             list(&status.learners),
         );

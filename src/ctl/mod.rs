@@ -11,9 +11,9 @@ mod recover;
 pub(crate) mod restore;
 mod verify;
 
-use crate::admin::cluster_admin;
 use crate::admin::local_gateway::{with_gateway, with_retries};
 use crate::admin::sale::put_on_sale;
+use crate::admin::{cluster_admin, rebalance};
 use crate::cli::{CtlCommand, OrganisationArgs, OrganisationsCommand};
 use crate::process::metrics;
 use crate::security;
@@ -77,18 +77,24 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::FinalizeUpgrade { nodes, until } => cluster_admin::finalize_upgrade(nodes, until).await,
         CtlCommand::AddNode { nodes, id, address, rebalance, until } => {
-            cluster_admin::add_node(nodes, id, &address, rebalance, until).await
+            rebalance::add_node(nodes, id, &address, rebalance, until).await
         }
         CtlCommand::Drain { nodes, id, undo: true, until, .. } => cluster_admin::activate(nodes, &id, until).await,
-        CtlCommand::Drain { nodes, id, force, until, .. } => cluster_admin::drain(nodes, &id, force, until).await,
-        CtlCommand::RemoveNode { nodes, id, force, until } => {
-            cluster_admin::remove_node(nodes, &id, force, until).await
+        CtlCommand::Drain { nodes, id, force, freeze, until, .. } => {
+            cluster_admin::drain(nodes, &id, force, freeze.ignore_freeze, until).await
+        }
+        CtlCommand::RemoveNode { nodes, id, force, freeze, until } => {
+            cluster_admin::remove_node(nodes, &id, force, freeze.ignore_freeze, until).await
         }
         CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, &to, json).await,
         CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
         CtlCommand::Limits { nodes, events, group } => limits::set_events_max(&nodes, events, group).await,
-        CtlCommand::RetainNodes { nodes, names, until, .. } => cluster_admin::retain_nodes(nodes, &names, until).await,
-        CtlCommand::Rebalance { nodes, wait_for, until, .. } => cluster_admin::rebalance(nodes, &wait_for, until).await,
+        CtlCommand::RetainNodes { nodes, names, freeze, until, .. } => {
+            cluster_admin::retain_nodes(nodes, &names, freeze.ignore_freeze, until).await
+        }
+        CtlCommand::Rebalance { nodes, wait_for, freeze, until, .. } => {
+            rebalance::rebalance(nodes, &wait_for, freeze.ignore_freeze, until).await
+        }
         CtlCommand::Organisations(OrganisationsCommand::Create { nodes, name, admin, language, json }) => {
             let create = async |gateway: Gateway| {
                 let is_new = gateway.find_organisation(&name).await?.is_none();

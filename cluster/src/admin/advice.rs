@@ -1,4 +1,4 @@
-//! Recommendations for a working cluster, and the history of replica and leader moves.
+//! Recommendations for a working cluster, its balance in operators' words, and the history of replica and leader moves.
 
 use super::{Overview, voters};
 use crate::ids::NodeId;
@@ -6,7 +6,7 @@ use crate::placement::Zones;
 use std::collections::BTreeMap;
 use std::fmt;
 use vestibule_engine::{GroupId, NodeState};
-use vestibule_proto::v1::Move;
+use vestibule_proto::v1::{BalanceState, Freeze, Move};
 
 /// A recommendation for operators. Its `Display` text says what to change.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,8 +18,17 @@ pub enum Advice {
         /// Shard groups.
         groups: usize,
     },
-    /// This active node hosts no shard group.
+    /// This active node hosts no shard group, and the controller plans to give it none.
     Unused(NodeId),
+    /// A shard is too large for a better balance.
+    Oversized {
+        /// The shard.
+        group: GroupId,
+        /// The memory that one replica takes.
+        memory_bytes: u64,
+        /// Whether load and expected buyers are most of its weight.
+        is_busy: bool,
+    },
     /// Groups lose their quorum if one zone fails.
     DecisiveZone {
         /// The zone.
@@ -41,9 +50,18 @@ impl fmt::Display for Advice {
                 groups + 1,
                 (2 * nodes).max(64)
             ),
-            Self::Unused(node) => {
-                write!(out, "no group uses node {node}: `vestibule ctl rebalance` gives it its share")
-            }
+            Self::Unused(node) => write!(
+                out,
+                "no group uses node {node}: check its free disk space and memory, or add shards with `vestibule ctl groups`"
+            ),
+            Self::Oversized { group, memory_bytes, is_busy } => write!(
+                out,
+                "{group} is too large for a better balance, with {} MiB of memory{}. A shard cannot be split, so give its \
+                 nodes more {}, and add shards for new sales with `vestibule ctl groups`",
+                memory_bytes.div_ceil(1 << 20),
+                if *is_busy { " and many current or expected buyers" } else { "" },
+                if *is_busy { "cores and memory" } else { "memory" },
+            ),
             Self::DecisiveZone { zone, groups } => write!(
                 out,
                 "if zone {zone} is lost, {groups} of the groups lose their quorum: run nodes in three zones"
@@ -67,8 +85,11 @@ impl Overview {
         let nodes = active.len();
         let groups = shards.len();
         let mut advice = Vec::from_iter((nodes > groups).then_some(Advice::TooFewGroups { nodes, groups }));
-        let unused = active.iter().filter(|node| self.is_there(**node) && shards.iter().all(|it| !it.contains(node)));
-        advice.extend(unused.copied().map(Advice::Unused));
+        if let Some(balance) = self.balance().filter(|it| it.state() == BalanceState::Settled) {
+            let weighed = balance.nodes.iter().map(|it| it.node);
+            advice.extend(weighed.filter(|node| shards.iter().all(|it| !it.contains(node))).map(Advice::Unused));
+        }
+        advice.extend(self.oversized());
 
         let zones = Zones::of(self.answers());
         let mut decisive = BTreeMap::new();
@@ -83,6 +104,57 @@ impl Overview {
         advice
     }
 
+    /// The shards that are too large for a better balance, the heaviest first.
+    pub fn oversized(&self) -> Vec<Advice> {
+        let groups = self.balance().into_iter().flat_map(|it| &it.oversized);
+        let advice = groups.map(|it| Advice::Oversized {
+            group: GroupId(it.group),
+            memory_bytes: it.memory_bytes,
+            is_busy: it.weight / 2 > it.memory_bytes,
+        });
+        advice.collect()
+    }
+
+    /// The weight of each active node that answers, as a percentage of its share. Empty while no controller answers.
+    pub fn share_percents(&self) -> BTreeMap<NodeId, u64> {
+        let nodes = self.balance().into_iter().flat_map(|it| &it.nodes);
+        nodes.filter_map(|it| Some((it.node, it.weight.saturating_mul(100).checked_div(it.share)?))).collect()
+    }
+
+    /// The freezes that are in force.
+    pub fn freezes(&self) -> &[Freeze] {
+        self.balance().map_or(&[], |it| &it.freezes)
+    }
+
+    /// Describes each freeze, and how to override it.
+    pub fn freeze_notices(&self) -> Vec<String> {
+        let now = self.answers().find(|it| it.balance.is_some()).map_or(0, |it| it.now);
+        let describe = |freeze: &Freeze| {
+            format!(
+                "moves to and from nodes {:?} are frozen for {} min more, around a large opening in {}: \
+                 `vestibule ctl rebalance --ignore-freeze` overrides this",
+                freeze.nodes,
+                freeze.until.saturating_sub(now).div_ceil(60_000),
+                GroupId(freeze.group)
+            )
+        };
+        self.freezes().iter().map(describe).collect()
+    }
+
+    /// Says that the cluster is being balanced, or will be.
+    pub fn balancing_notice(&self) -> Option<&'static str> {
+        match self.balance()?.state() {
+            BalanceState::Settled if self.routine_moves().is_empty() => None,
+            BalanceState::Settled | BalanceState::Moving => {
+                Some("replicas are moving to balance the nodes: `vestibule ctl rebalance` shows the progress")
+            }
+            BalanceState::Waiting => {
+                Some("replicas will move to balance the nodes, once those have been stable for a while")
+            }
+            BalanceState::Frozen => Some("replicas will move to balance the nodes, once the freeze ends"),
+        }
+    }
+
     /// The controller's latest leader and voter changes, newest first. Elections are not included.
     pub fn moves(&self) -> Vec<&Move> {
         let mut moves: Vec<&Move> = self.answers().flat_map(|report| report.moves.iter().rev()).collect();
@@ -95,10 +167,10 @@ impl Overview {
 mod tests {
     use super::*;
     use vestibule_engine::{NodeNumber, NodeRecord, PlacementRecord};
-    use vestibule_proto::v1::StatusResponse;
+    use vestibule_proto::v1::{Balance, GroupStatus, GroupWeight, NodeShare, StatusResponse};
 
-    /// Returns the advice for a cluster with one node per entry of `zones`, and all groups on the first three nodes.
-    fn advice(zones: &[&str], groups: u32) -> Vec<Advice> {
+    /// A cluster with one node per entry of `zones`, and all groups on the first three nodes. Node 1 reports `balance`.
+    fn overview(zones: &[&str], groups: u32, balance: Balance) -> Overview {
         let record = |id| NodeRecord {
             node: NodeNumber(id),
             address: String::new(),
@@ -109,13 +181,47 @@ mod tests {
         let placement = |group| PlacementRecord { group, voters: [1, 2, 3].map(NodeNumber).into(), version: 1 };
         let report =
             |(node, zone): (u64, &&str)| StatusResponse { node, zone: (*zone).to_owned(), ..Default::default() };
-        let overview = Overview {
+        let mut overview = Overview {
             nodes: (1..=zones.len() as u64).map(|id| (id, record(id))).collect(),
             placements: (0..=groups).map(GroupId).map(|group| (group, placement(group))).collect(),
             reports: (1..).zip(zones).map(|node| (String::new(), Ok(report(node)))).collect(),
             silence: None,
         };
-        overview.advice()
+        let leader = overview.reports[0].1.as_mut().expect("the node has a report");
+        leader.groups = vec![GroupStatus { leader: 1, voters: vec![1, 2, 3], ..GroupStatus::default() }];
+        leader.balance = Some(balance);
+        overview
+    }
+
+    fn shares(count: u64) -> Vec<NodeShare> {
+        (1..=count).map(|node| NodeShare { node, weight: if node > 3 { 0 } else { 40 }, share: 30 }).collect()
+    }
+
+    fn advice(zones: &[&str], groups: u32) -> Vec<Advice> {
+        overview(zones, groups, Balance { nodes: shares(zones.len() as u64), ..Balance::default() }).advice()
+    }
+
+    #[test]
+    fn new_node_needs_no_advice_while_its_share_is_on_the_way() {
+        let balance = Balance { nodes: shares(4), state: BalanceState::Waiting.into(), ..Balance::default() };
+        let overview = overview(&[""; 4], 8, balance);
+        assert_eq!(overview.advice(), []);
+        assert!(overview.balancing_notice().is_some_and(|it| it.starts_with("replicas will move")));
+        assert_eq!(overview.share_percents(), BTreeMap::from([(1, 133), (2, 133), (3, 133), (4, 0)]));
+    }
+
+    #[test]
+    fn oversized_shard_and_freeze_are_named_with_what_helps() {
+        let oversized = vec![GroupWeight { group: 2, weight: 500 << 20, memory_bytes: 400 << 20 }];
+        let freezes = vec![Freeze { group: 3, nodes: vec![1, 2, 3], until: 200_000 }];
+        let overview = overview(&[""; 3], 8, Balance { oversized, freezes, ..Balance::default() });
+        let advice = overview.advice()[0].to_string();
+        assert!(advice.starts_with("g2 is too large for a better balance, with 400 MiB of memory. "), "{advice}");
+        let freeze = &overview.freeze_notices()[0];
+        assert!(
+            freeze.contains("[1, 2, 3] are frozen for 4 min more") && freeze.contains("--ignore-freeze"),
+            "{freeze}"
+        );
     }
 
     #[test]

@@ -175,11 +175,12 @@ impl fmt::Display for HealthIssue {
                 out.write_str(match state {
                     MemoryState::Enough => "",
                     MemoryState::Scarce => ": if usage keeps growing, no new venues, drafts and performances will be accepted",
-                    MemoryState::Short => ": no new venues, drafts and performances are accepted until it has more",
+                    MemoryState::Short => ": no new venues, drafts and performances are accepted",
                     MemoryState::Spent => {
                         ": it gives up its leaderships and may run out; no new venues, drafts and performances are accepted, and nobody can join a queue whose quorum needs it"
                     }
-                })
+                })?;
+                out.write_str(". Add a node, or give it more memory")
             }
         }
     }
@@ -285,6 +286,30 @@ impl Overview {
         differences
     }
 
+    /// Whether a difference is only a replica on its way between active nodes that answer. The controller makes such
+    /// moves by itself, and reports an obstacle if one is stuck.
+    fn is_routine(&self, difference: &HealthIssue, led: &BTreeMap<GroupId, Option<LeaderReport<'_>>>) -> bool {
+        let (HealthIssue::Changing(group) | HealthIssue::Misplaced { group, .. }) = difference else { return false };
+        let Some(Some(LeaderReport { status, .. })) = led.get(group) else { return false };
+        let wanted = self.placements.get(group).map(voters).unwrap_or_default();
+        let is_fit = |node: &NodeId| {
+            self.is_there(*node) && self.nodes.get(node).is_some_and(|record| record.state == NodeState::Active)
+        };
+        status.voters.len() >= wanted.len() && status.voters.iter().chain(&wanted).all(is_fit)
+    }
+
+    /// The [differences](Self::differences) that are part of balancing a healthy cluster, one for each group.
+    pub fn routine_moves(&self) -> Vec<HealthIssue> {
+        let led = self.led();
+        self.differences().into_iter().filter(|it| self.is_routine(it, &led)).collect()
+    }
+
+    /// The other [differences](Self::differences): failures, and unfinished drains, removals and repairs.
+    pub fn unfinished(&self) -> Vec<HealthIssue> {
+        let led = self.led();
+        self.differences().into_iter().filter(|it| !self.is_routine(it, &led)).collect()
+    }
+
     /// Problems other than [`Self::differences`]. They do not block the controller, so commands that wait for the
     /// controller ignore them.
     pub fn ailments(&self) -> Vec<HealthIssue> {
@@ -315,7 +340,9 @@ impl Overview {
             // A leaderless group is reported separately.
             let Some(Some(LeaderReport { status, .. })) = led.get(&group) else { return false };
             let wanted = led_earlier.get(&group).copied().flatten().map_or(*status, |led| led.status).applied_index;
-            let is_member = status.voters.contains(&node) || status.learners.contains(&node);
+            // A shard's learner is a new replica, on which nothing depends yet. Every node reads its own directory.
+            let is_member =
+                status.voters.contains(&node) || group == GroupId::DIRECTORY && status.learners.contains(&node);
             // A replica applies committed entries even if its own disk hangs, so ask the leader what is durable there.
             let is_unsynced = status.followers.iter().any(|it| it.node == node && it.matched_index < wanted);
             is_member && (is_unsynced || copy.is_late || copy.leader != status.leader || copy.applied_index < wanted)
@@ -369,9 +396,9 @@ impl Overview {
         own.chain(callers).chain(authority).filter(|(standing, _)| *standing != CertificateStatus::Good).collect()
     }
 
-    /// All problems except unreachable nodes.
+    /// All problems except unreachable nodes. A routine move is no problem.
     pub fn faults(&self) -> Vec<HealthIssue> {
-        [self.differences(), self.ailments()].concat()
+        [self.unfinished(), self.ailments()].concat()
     }
 
     /// The unreachable nodes.
@@ -509,6 +536,57 @@ mod tests {
         assert!(overview.obstacles_to_stopping(&[7], &overview).is_empty());
     }
 
+    /// Node 4 is a lagging learner of g1, in which it will replace node 3.
+    fn moving() -> Overview {
+        let mut overview = overview();
+        overview.reports.push(("4:1".to_owned(), Ok(StatusResponse { node: 4, ..StatusResponse::default() })));
+        for (address, report) in &mut overview.reports {
+            let report = report.as_mut().expect("the node has a report");
+            report.groups.push(GroupStatus {
+                group: 1,
+                leader: 1,
+                voters: vec![1, 2, 3],
+                learners: vec![4],
+                is_late: report.node == 4,
+                ..GroupStatus::default()
+            });
+            let node = NodeNumber(report.node);
+            let record =
+                NodeRecord { node, address: address.clone(), incarnation: 1, state: NodeState::Active, version: 1 };
+            overview.nodes.insert(node.0, record);
+        }
+        let group = GroupId(1);
+        overview
+            .placements
+            .insert(group, PlacementRecord { group, voters: [1, 2, 4].map(NodeNumber).into(), version: 2 });
+        overview
+    }
+
+    #[test]
+    fn replica_on_its_way_is_no_problem() {
+        let overview = moving();
+        assert_eq!(texts(overview.routine_moves()), ["g1 is on [1, 2, 3] but should be on [1, 2, 4]"]);
+        assert_eq!(overview.faults(), []);
+        assert_eq!(overview.behind(&overview), []);
+        assert_eq!(overview.under_replicated(), []);
+        assert!(overview.obstacles_to_stopping(&[2], &overview).is_empty());
+    }
+
+    #[test]
+    fn move_is_a_problem_if_it_is_stuck_or_needed() {
+        let faults = |change: fn(&mut Overview)| {
+            let mut overview = moving();
+            change(&mut overview);
+            texts(overview.faults())
+        };
+        let misplaced = ["g1 is on [1, 2, 3] but should be on [1, 2, 4]"];
+        assert_eq!(faults(|it| it.reports[3].1 = Err("off".to_owned())), misplaced, "the target is dead");
+        assert_eq!(faults(|it| it.reports[2].1 = Err("off".to_owned())), misplaced, "a voter is dead");
+        assert_eq!(faults(|it| it.nodes.get_mut(&3).expect("a node").state = NodeState::Draining), misplaced);
+        let stuck = faults(|it| it.reports[0].1.as_mut().expect("a report").obstacles.push("g1 waits".to_owned()));
+        assert_eq!(stuck, ["g1 waits"]);
+    }
+
     #[test]
     fn controller_that_misses_a_leader_is_overruled() {
         let mut overview = overview();
@@ -562,8 +640,8 @@ mod tests {
         assert!(short.faults().is_empty(), "nothing is refused yet");
         assert!(texts(short.filling())[0].starts_with("node 3 uses 290 of 400 MiB of memory: if usage keeps growing"));
         short.reports[2].1.as_mut().expect("the node has a report").set_memory(MemoryState::Short);
-        let expected = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and performances are accepted until it \
-         has more";
+        let expected = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and performances are accepted. Add a \
+         node, or give it more memory";
         assert_eq!(texts(short.faults()), [expected]);
         assert!(short.filling().is_empty() && short.differences().is_empty());
         let detour = with(|report| report.forwards_to = vec![1]);
