@@ -104,7 +104,7 @@ pub use fingerprint::{Fingerprint, fingerprint};
 pub use group_state::{begin_history, is_of_raised_groups, level_in};
 pub use ids::*;
 pub use limits::fixed_limit;
-pub use machine::{Loader, QueryContinuation, QueryStep, ShareSeatMap, StateMachine};
+pub use machine::{Loader, QueryContinuation, QueryStep, ScheduledOpening, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use protocol::{
     accounting::*, ballots::*, buyers::*, catalogue::*, chances::*, changes::*, checkout::*, cluster::*, command::*,

@@ -2,9 +2,20 @@
 
 use crate::{
     CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Growth, Level, Needs, Reply, Row, SeatMap, Sequence,
-    Timestamp, TypedQuery, WireQuery, WrongAnswer,
+    ShowtimeId, Timestamp, TypedQuery, WireQuery, WrongAnswer,
 };
 use std::sync::Arc;
+
+/// The scheduled opening of a performance, or of a tour's round.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ScheduledOpening {
+    /// The performance or the round.
+    pub showtime: ShowtimeId,
+    /// When it opens.
+    pub at: Timestamp,
+    /// The people who have joined its queue.
+    pub joined: u64,
+}
 
 /// A deterministic state machine: a value that changes only through [`apply`](StateMachine::apply).
 ///
@@ -78,9 +89,10 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
         0
     }
 
-    /// The announced opening of a sale that is nearest to this time, before or after.
-    fn opening_near(&self, _at: Timestamp) -> Option<Timestamp> {
-        None
+    /// The scheduled openings of the last day and the next ones, the earliest first, among sales that have not ended.
+    /// Their number is bounded, and those nearest to `now` are preferred.
+    fn openings(&self, _now: Timestamp) -> Vec<ScheduledOpening> {
+        Vec::new()
     }
 
     /// Log time of the last batch applied.

@@ -433,8 +433,8 @@ impl StateMachine for Shard {
         self.run_compression_step(before)
     }
 
-    fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
-        self.showtimes.opening_near(at)
+    fn openings(&self, now: Timestamp) -> Vec<crate::ScheduledOpening> {
+        self.showtimes.openings_around(now)
     }
 
     fn now(&self) -> Timestamp {

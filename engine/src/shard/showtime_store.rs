@@ -6,14 +6,16 @@ use super::showtime::Showtime;
 use crate::bounds::Bounds;
 use crate::incremental::cost;
 use crate::row::RowWriter;
-use crate::{OrganisationId, QueueState, Rules, ShowtimeId, Timestamp, UserId};
+use crate::{Millis, OrganisationId, QueueState, Rules, ScheduledOpening, ShowtimeId, Timestamp, UserId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Index, RangeInclusive};
 
 /// The maximum number of showtimes that one compression step scans.
 const SCANNED_PER_STEP_MAX: usize = 512;
-/// The maximum number of openings that `opening_near` scans in each direction.
+/// The maximum number of openings that `openings_around` scans in each direction.
 const OPENINGS_MAX: usize = 128;
+/// How far back it looks.
+const RECENT_OPENINGS: Millis = Millis::from_secs(24 * 3_600);
 
 /// The showtimes by id. They change only through [`get_mut`](Self::get_mut), which marks them as changed.
 #[derive(Debug)]
@@ -169,14 +171,25 @@ impl Showtimes {
         self.openings.extend(to.map(|to| (to, id)));
     }
 
-    /// The announced opening nearest to `at`, among sales that have not ended.
-    pub(crate) fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
-        let is_on = |&&(_, id): &&(Timestamp, ShowtimeId)| {
-            self.map[&id].as_active().is_some_and(|showtime| showtime.queue.head.state != QueueState::Closed)
+    /// See [`StateMachine::openings`](crate::StateMachine::openings).
+    pub(crate) fn openings_around(&self, now: Timestamp) -> Vec<ScheduledOpening> {
+        let opening = |&(at, showtime): &(Timestamp, ShowtimeId)| {
+            let head = &self.map[&showtime].as_active()?.queue.head;
+            // A tour's dates open with its rounds.
+            let is_date = showtime.tour().is_some() && !showtime.is_round();
+            (head.state != QueueState::Closed && !is_date).then_some(ScheduledOpening {
+                showtime,
+                at,
+                joined: head.joined,
+            })
         };
-        let before = self.openings.range(..(at, ShowtimeId(0))).rev().take(OPENINGS_MAX).find(is_on);
-        let after = self.openings.range((at, ShowtimeId(0))..).take(OPENINGS_MAX).find(is_on);
-        before.into_iter().chain(after).map(|&(opening, _)| opening).min_by_key(|opening| opening.0.abs_diff(at.0))
+        let first = |at| (at, ShowtimeId(0));
+        let since = Timestamp(now.0.saturating_sub(RECENT_OPENINGS.0));
+        let recent = self.openings.range(first(since)..first(now)).rev().take(OPENINGS_MAX);
+        let mut openings: Vec<ScheduledOpening> = recent.filter_map(opening).collect();
+        openings.reverse();
+        openings.extend(self.openings.range(first(now)..).take(OPENINGS_MAX).filter_map(opening));
+        openings
     }
 
     /// A compressed showtime is idle, so none is decompressed.

@@ -159,10 +159,10 @@ fn idle_group_reports_when_pruning_is_due() {
 }
 
 #[test]
-fn nearest_opening_ignores_ended_sales() {
+fn openings_ignore_ended_sales() {
     let mut shard = old_show();
     let showtime = ShowtimeId::new(GROUP, 2);
-    assert_eq!(shard.opening_near(Timestamp(DAY)), None);
+    assert_eq!(shard.openings(Timestamp(DAY)), []);
     let create = CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
@@ -176,6 +176,8 @@ fn nearest_opening_ignores_ended_sales() {
     send(&mut shard, DAY, ShardCommand::UpdateSale(UpdateSale { showtime, patch })).unwrap();
     let loaded = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
     for at in [0, 3 * DAY, 5 * DAY].map(Timestamp) {
-        assert_eq!([&shard, &loaded].map(|shard| shard.opening_near(at)), [Some(Timestamp(4 * DAY)); 2]);
+        let opening = crate::ScheduledOpening { showtime, at: Timestamp(4 * DAY), joined: 0 };
+        assert_eq!([&shard, &loaded].map(|shard| shard.openings(at)), [[opening]; 2]);
     }
+    assert_eq!(shard.openings(Timestamp(6 * DAY)), []);
 }
