@@ -191,8 +191,8 @@ fn config(args: &NodeArgs) -> NodeConfig {
 }
 
 /// The options of a node that measures its memory with `memory`.
-pub(crate) fn options(memory: ProcessMemory, calm: Duration) -> NodeOptions {
-    NodeOptions { meter: Arc::new(memory), calm, ..NodeOptions::default() }
+pub(crate) fn options(memory: ProcessMemory, freeze_window: Duration) -> NodeOptions {
+    NodeOptions { meter: Arc::new(memory), freeze_window, ..NodeOptions::default() }
 }
 
 /// The memory of this process, and the lower of the limits that the operator and the system set.

@@ -221,7 +221,8 @@ pub(super) async fn danger_to_real_sales(
             "at least {BUSY_QUEUE_LEN} people wait for {id}, and a rehearsal could slow them down: wait, or use --force"
         ));
     }
-    let openings = overview.answers().flat_map(|report| &report.groups).filter_map(|group| group.opening);
+    let openings = overview.answers().flat_map(|report| &report.groups).flat_map(|group| &group.openings);
+    let openings = openings.map(|opening| opening.at);
     let opening = Timestamp(openings.filter(|at| !force && at.abs_diff(now.0) < OPENING_DISTANCE_MIN.0).max()?);
     Some(format!(
         "a real sale has its opening at {}, and a rehearsal could slow it down: wait until {}, or use --force",
