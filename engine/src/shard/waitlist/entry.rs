@@ -419,7 +419,7 @@ impl Shard {
         if let Some((counter, _)) = priorities.iter().find(|(counter, _)| self.entries.get(*counter).is_none()) {
             return Err(format!("entry {counter} of the waitlist has a priority and is missing"));
         }
-        if let Some((hold, counter)) = skipped.iter().find(|(hold, _)| self.live_hold(*hold).is_none()) {
+        if let Some(SkippedEntry { hold, counter }) = skipped.iter().find(|it| self.live_hold(it.hold).is_none()) {
             return Err(format!("entry {counter} of the waitlist is skipped for {hold}, which has ended"));
         }
         match contacts.iter().find(|&(it, _)| self.entries.get(it).is_none() && ended.get(it).is_none()) {
