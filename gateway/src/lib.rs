@@ -39,7 +39,7 @@ pub use common::config::{GatewayConfig, HeavyWork};
 pub use common::node_control::NodeControl;
 pub use routes::openapi;
 pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, SuspendedKeys, rights, route_permissions, serve};
-pub use services::{ReconcileAction, ReconciledItem, Reconciliation};
+pub use services::{InvitationKey, ReconcileAction, ReconciledItem, Reconciliation};
 pub use vestibule_api::rights::{self, Right, RoutePermission, Scope, Scopes, Who};
 pub use vestibule_notifications::{Mailbox, PrivateHostAllowlist};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};

@@ -91,7 +91,7 @@ impl Cli {
 pub(crate) enum Command {
     /// Runs a cluster, a gateway and a relay in one process, with a showtime on sale.
     Demo(DemoArgs),
-    /// Sets up and starts a single host that has the Debian package. Asks for missing options, and may be run again.
+    /// Sets up and starts a host that has the Debian package, alone or in a cluster. Asks for missing options, and may be run again.
     Setup(SetupArgs),
     /// Runs one node of a cluster.
     Node(NodeArgs),

@@ -4,6 +4,7 @@ use super::gateway::{Gateway, GatewayError};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
+use crate::services::InvitationKey;
 use crate::tokens::{Caller, Grant, Staff, admin_user_id, organiser_user_id};
 use vestibule_api::rights::Scopes;
 use vestibule_engine::{MemberRole, OrganisationId, Role};
@@ -38,13 +39,18 @@ impl Gateway {
 
     /// Like [`create_organisation`](Self::create_organisation), but returns the invitation's link instead of emailing it. It
     /// replaces earlier links for this address. Returns `None` if `admin` is already a member.
-    pub async fn admin_invitation_link(&self, name: &str, admin: &str) -> Result<Option<String>, GatewayError> {
+    pub async fn admin_invitation_link(
+        &self,
+        name: &str,
+        admin: &str,
+        key: InvitationKey,
+    ) -> Result<Option<String>, GatewayError> {
         self.require_operator()?;
         validation::check_name("name", name)?;
         let email = validation::parse_email(admin)?;
         let organisation = self.app.sessions.find_or_create_organisation(name, organiser_user_id(name)).await?;
-        let token = self.app.organisations.create_admin_invitation(organisation, email).await?;
-        Ok(token.map(|token| self.app.ctx.site().url(&format!("/invitations/{token}"))))
+        let path = self.app.organisations.create_admin_invitation(organisation, email, key).await?;
+        Ok(path.map(|path| self.app.ctx.site().url(&path)))
     }
 
     /// Creates the organisation called `name` unless it exists, and emails `admin` an invitation to be its admin.

@@ -106,6 +106,7 @@ pub(crate) use operations::admin_client::ClusterOverview;
 pub(crate) use operations::health::monitor_clock_skew;
 pub(crate) use organisations::administration::OrganisationRow;
 pub(crate) use organisations::api_keys::ApiKeyParams;
+pub use organisations::team::InvitationKey;
 pub(crate) use organisations::team::{Membership, VerifiedInvitation};
 pub(crate) use passes::access::PassAccess;
 pub(crate) use passes::returns::{ReturnQuote, parse_pass_ids};

@@ -11,7 +11,9 @@ use crate::services::sessions::account_store::{decode_token, encode_token};
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext, language_code};
 use crate::tokens::{AuthSource, Caller, Grant};
+use serde::{Deserialize, Serialize};
 use vestibule_api::rights::Scope;
+use vestibule_cluster::seams::IdSource;
 use vestibule_engine::{
     Actor, AddressKey, AuthLevel, Denial, Fingerprint, GetMemberships, GetTeam, Invitation, MemberRole, Millis,
     OrganisationId, Origin, RelayJob, RequestJob, Role, ShardCommand, StaffCommand, Team, TeamChange, UserId,
@@ -22,6 +24,27 @@ use vestibule_web::Language;
 /// Staff must re-authenticate after a day, or after an idle hour.
 const STAFF_SESSION_TTL: Millis = Millis::from_secs(24 * 60 * 60);
 const STAFF_IDLE_TIMEOUT: Millis = Millis::from_secs(60 * 60);
+
+/// The random part of an invitation's link. An operator draws it, and so can print the link before the cluster exists.
+/// It has no `Debug`, because it is a secret.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub struct InvitationKey {
+    id: u64,
+    secret: u128,
+}
+
+impl InvitationKey {
+    /// Draws a new key.
+    pub fn draw(ids: &dyn IdSource) -> Self {
+        Self { id: ids.draw() as u64, secret: ids.draw() }
+    }
+
+    /// The path of the link that has this key.
+    pub fn path(self, organisation: OrganisationId) -> String {
+        let token = encode_token(&[u128::from(organisation.0) << 64 | u128::from(self.id), self.secret]);
+        format!("/invitations/{token}")
+    }
+}
 
 /// The invitation behind a valid invitation link.
 pub(crate) struct VerifiedInvitation {
@@ -169,23 +192,23 @@ impl OrganisationService {
         Ok(id)
     }
 
-    /// Invites an admin without an email, and returns the link's token. Returns `None` if the address is a member's.
+    /// Invites an admin without an email, and returns the link's path. Returns `None` if the address is a member's.
     pub(crate) async fn create_admin_invitation(
         &self,
         organisation: OrganisationId,
         email: String,
+        key: InvitationKey,
     ) -> Result<Option<String>, ServiceError> {
         let team = self.ctx.cluster.read(GetTeam(organisation)).await?;
         if team.members.values().any(|it| is_same_email(&it.email, &email)) {
             return Ok(None);
         }
-        let id = self.ctx.ids.draw() as u64;
-        let secret = self.ctx.ids.draw();
+        let InvitationKey { id, secret } = key;
         let invite = TeamChange::Invite(id, email, MemberRole::Admin, language_code(Language::English));
         for change in [invite, TeamChange::Seal(id, RawSecret::new(secret).fingerprint())] {
             self.send_team_change(organisation, Actor::Operator, change).await?;
         }
-        Ok(Some(encode_token(&[u128::from(organisation.0) << 64 | u128::from(id), secret])))
+        Ok(Some(key.path(organisation)))
     }
 
     /// Returns the invitation for a link that is still valid.
