@@ -97,6 +97,11 @@ impl Deadlines {
         self.set.into_iter()
     }
 
+    /// The showtimes that have a purge deadline. This reads every deadline.
+    pub(crate) fn purges(&self) -> impl Iterator<Item = ShowtimeId> {
+        self.set.iter().filter_map(|&(_, due)| if let Due::Purge(id) = due { Some(id) } else { None })
+    }
+
     /// Builds the set from deadlines in any order.
     pub(crate) fn from_all(all: Vec<(Timestamp, Due)>) -> Self {
         let set: BTreeSet<_> = all.into_iter().collect();

@@ -6,6 +6,7 @@ use super::Shard;
 use super::deadlines::Due;
 use super::holds::count;
 use super::queue_commands::report_presence::IDLE_TIMEOUT;
+use super::sales::create_showtime::ShowtimeKind;
 use super::showtime::Temporary;
 use crate::group_state::Events;
 use crate::{
@@ -25,7 +26,7 @@ impl Shard {
         let before = match self.showtimes.get(&id).map(|known| (known.temporary.get(), known.organisation())) {
             Some((Some(known), OrganisationId::REHEARSAL)) => Some(known.purge_at),
             Some(_) => return Err(Refusal::AlreadyExists),
-            None => self.create_showtime(&args.as_showtime(), events).map(|_| None)?,
+            None => self.create_of_kind(ShowtimeKind::Temporary, &args.as_showtime(), events).map(|_| None)?,
         };
 
         self.join_tour(id, events);

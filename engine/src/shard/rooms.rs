@@ -1,6 +1,7 @@
 //! `PutRoomRun`: creates or updates the temporary showtime behind a room.
 
 use super::Shard;
+use super::sales::create_showtime::ShowtimeKind;
 use crate::group_state::Events;
 use crate::protocol::rooms::check_idle_timeout;
 use crate::shard::showtime::Temporary;
@@ -20,7 +21,7 @@ impl Shard {
         let before = match self.showtimes.get(&id).map(|known| (known.temporary.get(), known.organisation())) {
             Some((Some(run), organisation)) if organisation == args.organisation => Some(run.purge_at),
             Some(_) => return Err(Refusal::AlreadyExists),
-            None => self.create_showtime(&args.as_showtime(), events).map(|_| None)?,
+            None => self.create_of_kind(ShowtimeKind::Temporary, &args.as_showtime(), events).map(|_| None)?,
         };
 
         self.schedule_purge(id, before, Temporary { idle_timeout, purge_at });

@@ -47,7 +47,7 @@ impl Model {
 
     fn put_run(&mut self, args: &CreateShowtime, idle_timeout: Option<Millis>, at: Timestamp) -> Result<(), Refusal> {
         if !self.shows.contains_key(&args.showtime) {
-            self.create(args)?;
+            self.create_beside(self.runs.len(), args)?;
         } else if self.runs.get(&args.showtime).is_none_or(|run| run.organisation != args.organisation) {
             return Err(Refusal::AlreadyExists);
         }

@@ -69,6 +69,12 @@ impl Model {
     }
 
     pub(super) fn create(&mut self, args: &CreateShowtime) -> Result<Outcome, Refusal> {
+        let performances = self.shows.keys().filter(|id| !id.is_round() && !self.runs.contains_key(id)).count();
+        self.create_beside(performances, args)
+    }
+
+    /// Creates a showtime of a kind of which there are `alike` already.
+    pub(super) fn create_beside(&mut self, alike: usize, args: &CreateShowtime) -> Result<Outcome, Refusal> {
         let id = args.showtime;
         if id.group() != self.group {
             return Err(bounds("showtimeId", format!("it belongs to {}", id.group())));
@@ -90,7 +96,8 @@ impl Model {
         if id.is_round() || id.tour() != self.tour_of(id) {
             return Err(bounds("showtimeId", "it is not the id of a date of a tour"));
         }
-        if self.shows.len() >= self.bounds.group_showtimes_max {
+        let counted = if self.level >= 7 { alike } else { self.shows.len() };
+        if counted >= self.bounds.group_showtimes_max {
             return Err(Refusal::AtCapacity { what: "showtimes".into() });
         }
         Ok(self.insert_show(args))

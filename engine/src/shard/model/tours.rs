@@ -137,7 +137,7 @@ impl Model {
         if count + more > 20 {
             return Err(Refusal::AtCapacity { what: "rounds of the tour".into() });
         }
-        if self.shows.len() + more > self.bounds.group_showtimes_max {
+        if self.level < 7 && self.shows.len() + more > self.bounds.group_showtimes_max {
             return Err(Refusal::AtCapacity { what: "showtimes".into() });
         }
         Ok(())

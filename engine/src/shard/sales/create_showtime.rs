@@ -1,15 +1,35 @@
 //! `CreateShowtime`: puts a showtime on sale.
 
 use crate::group_state::Events;
-use crate::protocol::validation::check_prices;
+use crate::protocol::validation::{check_capacity, check_prices};
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::inventory::block_seats::SEATS_NAMED_MAX;
 use crate::shard::showtime::{Showtime, content_hash};
 use crate::{CreateShowtime, Event, Outcome, Refusal, SEAT_BLOCKED, Sale, SeatId, StateMachine};
+use std::collections::BTreeSet;
+
+/// The kinds of showtimes that a shard limits separately.
+#[derive(Debug, Clone, Copy)]
+pub(in crate::shard) enum ShowtimeKind {
+    Performance,
+    /// Rounds have only the limit of their tour, and the directory limits the tours.
+    Round,
+    /// A room's run or a part of a rehearsal, which the directory does not count.
+    Temporary,
+}
 
 impl Shard {
     pub(crate) fn create_showtime(&mut self, args: &CreateShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.create_of_kind(ShowtimeKind::Performance, args, events)
+    }
+
+    pub(in crate::shard) fn create_of_kind(
+        &mut self,
+        kind: ShowtimeKind,
+        args: &CreateShowtime,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         if args.showtime.group() != self.state.group {
             return Err(Refusal::out_of_bounds("showtimeId", format!("it belongs to {}", args.showtime.group())));
         }
@@ -28,10 +48,28 @@ impl Shard {
             return Err(Refusal::AlreadyExists);
         }
         self.check_new_member(args.showtime)?;
-        if self.showtimes.len() >= self.state.bounds.group_showtimes_max {
-            return Err(Refusal::AtCapacity { what: "showtimes".into() });
-        }
+        self.check_room(kind, 1)?;
         Ok(self.insert_showtime(args, events))
+    }
+
+    /// Refuses `more` showtimes that would exceed the shard's limit. Below level 7, all kinds share it.
+    pub(in crate::shard) fn check_room(&self, kind: ShowtimeKind, more: usize) -> Result<(), Refusal> {
+        let max = self.state.bounds.group_showtimes_max;
+        let mut count = self.showtimes.len();
+        if count + more > max && self.state.rules().limits_performances_apart {
+            // The deadlines name the temporary showtimes without decompressing any.
+            let temporary =
+                || BTreeSet::from_iter(self.deadlines.purges().filter(|id| self.showtimes.contains_key(id)));
+            count = match kind {
+                ShowtimeKind::Performance => {
+                    let temporary = temporary();
+                    self.showtimes.keys().filter(|id| !id.is_round() && !temporary.contains(id)).count()
+                }
+                ShowtimeKind::Round => return Ok(()),
+                ShowtimeKind::Temporary => temporary().len(),
+            };
+        }
+        check_capacity("showtimes", count + more, max + 1)
     }
 
     /// Creates a showtime that the caller has validated.

@@ -107,3 +107,17 @@ fn purge_of_a_rehearsal_returns_the_rows_to_their_earlier_count() {
     script(&mut world, "10020ms org tick; 10040ms org tick");
     assert_eq!((world.shard.orders.len(), world.shard.holds.len(), rows(&world)), (1, 0, before));
 }
+
+#[test]
+fn runs_and_rounds_leave_room_for_every_performance() {
+    let mut world = World::with_bounds(Bounds::SMALL);
+    let is_at_limit = |answer: String| answer == "refused: showtimes are at their limit";
+    script(
+        &mut world,
+        "0s org tour create fifo; 0s org repeat 7 run showtime=1{}; 0s org repeat 7 sale fifo showtime={}",
+    );
+    script(&mut world, "0s org repeat 9 tour round fifo opens=90{}s");
+    assert!(is_at_limit(world.run("0s org sale fifo showtime=8")));
+    assert!(is_at_limit(world.run("0s org run showtime=18")));
+    script(&mut world, "1s org purge showtime=11; 1s org run showtime=18");
+}

@@ -16,6 +16,7 @@ mod turns;
 
 use super::Shard;
 use super::queue_commands::report_presence::IDLE_TIMEOUT;
+use super::sales::create_showtime::ShowtimeKind;
 use super::showtime::{Showtime, Temporary};
 use crate::group_state::Events;
 use crate::protocol::ballots::check_ballot_turn;
@@ -191,7 +192,7 @@ impl Shard {
         if self.showtimes.range(first..=*tour.date_ids().end()).next().is_some() || self.purges.contains(first) {
             return Err(Refusal::AlreadyExists);
         }
-        self.check_room_for_rounds(0, rounds.len())?;
+        self.check_room_for_rounds(tour, 0, rounds.len())?;
 
         self.tours.all.insert(tour, Tour { limit, round_names: Vec::new(), message: None });
         for round in rounds {
@@ -244,16 +245,17 @@ impl Shard {
         }
         self.check_opening(tour, round.sale.opens_at)?;
         check_capacity("rounds of the tour", used_ids, usize::from(u8::MAX))?;
-        self.check_room_for_rounds(self.listed_rounds(tour).count(), 1)?;
+        self.check_room_for_rounds(tour, self.listed_rounds(tour).count(), 1)?;
 
         let outcome = self.add_round(tour, organisation, round, events);
         self.store_cap(tour.round(used_ids as u8).own_queue(), cap);
         Ok(outcome)
     }
 
-    fn check_room_for_rounds(&self, count: usize, more: usize) -> Result<(), Refusal> {
+    fn check_room_for_rounds(&self, tour: TourId, count: usize, more: usize) -> Result<(), Refusal> {
         check_capacity("rounds of the tour", count + more, TOUR_ROUNDS_MAX + 1)?;
-        check_capacity("showtimes", self.showtimes.len() + more, self.state.bounds.group_showtimes_max + 1)
+        let kind = if tour.first_round().is_rehearsal() { ShowtimeKind::Temporary } else { ShowtimeKind::Round };
+        self.check_room(kind, more)
     }
 
     fn add_round(

@@ -235,7 +235,7 @@ pub(super) fn entries() -> Vec<Entry> {
             vec![
                 row!(ChangeTour, "OutOfBounds", |args| args.change = TourChange::AddRound(parse_round(&["reject"]))),
                 row!(ChangeTour, "NoSuchShowtime", |args| args.tour = TourId::new(GROUP, 9)),
-                row!(ChangeTour, "AtCapacity", "5s org repeat 5 tour round fifo opens=90{}s", |_ask| {}),
+                row!(ChangeTour, "AtCapacity", "5s org repeat 19 tour round fifo opens=90{}s", |_ask| {}),
             ]
         },
         weight: 0,
