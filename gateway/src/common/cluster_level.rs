@@ -32,6 +32,8 @@ pub(crate) enum Feature {
     UnmatchedCredits,
     /// An unconfirmed account can ask for another address.
     AddressCorrection,
+    /// The directory stores how many buyers a sale or a draft expects.
+    ExpectedBuyers,
     /// A seat map can have the outlines of its stage and its standing areas.
     PlanShapes,
     /// The directory refuses to give an organisation the name of another one.
@@ -50,6 +52,7 @@ impl Feature {
             | Self::PlanShapes
             | Self::UniqueOrganisationNames
             | Self::RoundCaps
+            | Self::ExpectedBuyers
             | Self::SettingsPatches => 7,
         }
     }
@@ -102,6 +105,7 @@ mod tests {
                 (Feature::KeyOwners, rules.ties_keys_to_members),
                 (Feature::AddressCorrection, rules.corrects_unconfirmed_addresses),
                 (Feature::PlanShapes, rules.plans_have_shapes),
+                (Feature::ExpectedBuyers, rules.spreads_by_demand),
                 (Feature::UniqueOrganisationNames, rules.has_unique_organisation_names),
             ];
             for (feature, has_rule) in features {

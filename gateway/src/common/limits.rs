@@ -70,11 +70,15 @@ const MESSAGES: &[(&str, &str)] = &[
     ("showtimes", "a cluster can have at most {max} showtimes and drafts, and a shard fewer: delete unused drafts"),
     (
         "showtimes of all groups",
-        "a shard can have at most {max} showtimes, and all are full: ask the operator for more",
+        "a shard can have at most {max} showtimes, and none has enough room: ask the operator to add shards with `vestibule ctl groups`",
     ),
     (
         "showtimes of the replaced sale's group",
         "a replacement stays in the old sale's shard, which can have at most {max} showtimes and is full: delete unused drafts",
+    ),
+    (
+        "showtimes of the tour's group",
+        "a tour stays in one shard, which can have at most {max} showtimes and is full: sell these dates as another tour",
     ),
     ("sign-ins of the account", "an account can have at most {max} external sign-ins: remove one"),
     ("sinks", "a shard can have at most {max} sinks: remove an unused one"),

@@ -17,6 +17,7 @@ use super::settled::read_settled;
 use super::timetable::Timetable;
 use super::tour_publication::TourChoice;
 use crate::cache::Layout;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::RunningTime;
@@ -33,7 +34,7 @@ use std::time::Duration;
 use vestibule_engine::{
     DirectoryCommand, DraftRecord, DropDraft, EventDetails, EventId, GetDraft, GetDrafts, GetShowtimeRecord,
     GetSuccession, GetVenueDetails, Money, OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft,
-    Refusal, ShowtimeId, ShowtimeState, TicketTypeId, TierChoices, Timestamp, VenueId,
+    PutDraftWithDemand, Refusal, ShowtimeId, ShowtimeState, TicketTypeId, TierChoices, Timestamp, VenueId,
 };
 
 /// A stored draft with its parsed outline.
@@ -201,11 +202,20 @@ impl SalesService {
         let (draft, expected_version) = known.unzip();
         let put = PutDraft { by: organiser.user, organisation, draft, expected_version, event, plan };
         let request = key.step("draft").request_id(&*self.ctx.ids, organiser.user);
-        self.ctx.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.into_write_result(None, |outcome| {
-            match outcome {
-                Outcome::DraftStored { draft, .. } => Ok(draft),
-                other => Err(other),
-            }
+        let expected_buyers = outline.crowd.expected_buyers;
+        let has_demand = expected_buyers.is_some() || outline.venue.is_some();
+        let command = if has_demand && self.ctx.level.supports(Feature::ExpectedBuyers).await? {
+            DirectoryCommand::PutDraftWithDemand(PutDraftWithDemand {
+                draft: put,
+                expected_buyers,
+                venue: outline.venue,
+            })
+        } else {
+            DirectoryCommand::PutDraft(put)
+        };
+        self.ctx.cluster.directory(request, command).await?.into_write_result(None, |outcome| match outcome {
+            Outcome::DraftStored { draft, .. } => Ok(draft),
+            other => Err(other),
         })
     }
 
@@ -330,6 +340,7 @@ impl SalesService {
             overlaps: named,
             original,
             is_hot: outline.crowd.is_hot(),
+            expected_buyers: outline.crowd.expected_buyers,
             tour,
             publication: &publication,
         };

@@ -1,18 +1,18 @@
 //! Expected demand: decides whether a sale is hot (high-demand) and reserves a dedicated group for it.
 
 use super::service::SalesService;
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
+use crate::services::context::Context;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use vestibule_engine::{
-    DirectoryCommand, GetGroupOccupancy, GetGroupPlan, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp,
-    TourId,
+    DirectoryCommand, GetGroupOccupancy, GetGroupPlan, JobOption, KeepGroup, LARGE_SALE_BUYERS, Outcome, Refusal,
+    RequestId, ShowtimeId, Timestamp, TourId,
 };
 
 /// How long a sale update waits for the directory.
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(1);
-/// A sale with at least this many expected buyers is hot.
-const HOT_SALE_BUYERS_MIN: u64 = 10_000;
 
 /// The organiser's estimate of demand when the sale opens.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,7 +25,7 @@ pub(crate) struct ExpectedDemand {
 
 impl ExpectedDemand {
     pub(crate) fn is_hot(self) -> bool {
-        self.own_group.unwrap_or(self.expected_buyers.is_some_and(|buyers| buyers >= HOT_SALE_BUYERS_MIN))
+        self.own_group.unwrap_or(self.expected_buyers.is_some_and(|buyers| buyers >= LARGE_SALE_BUYERS))
     }
 
     /// Fills unset fields from `before`.
@@ -33,6 +33,14 @@ impl ExpectedDemand {
         let expected_buyers = self.expected_buyers.or(before.expected_buyers);
         Self { expected_buyers, own_group: self.own_group.or(before.own_group) }
     }
+}
+
+/// The options with which a job that creates sales stores the organiser's estimate. Level 6 cannot store it.
+pub(super) async fn estimate_options(ctx: &Context, buyers: Option<u64>) -> Result<Vec<JobOption>, ServiceError> {
+    Ok(match buyers {
+        Some(buyers) if ctx.level.supports(Feature::ExpectedBuyers).await? => vec![JobOption::ExpectedBuyers(buyers)],
+        _ => Vec::new(),
+    })
 }
 
 impl SalesService {

@@ -3,7 +3,7 @@
 use super::accessible_seats::initial_opens_hours;
 use super::defaults::{apply_choices, default_sale};
 use super::draw_secret::generate_draw_secret;
-use super::expected_demand::ExpectedDemand;
+use super::expected_demand::{ExpectedDemand, estimate_options};
 use super::overlap::OverlapResolution;
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
@@ -47,6 +47,8 @@ pub(super) struct SchedulingOptions<'a> {
     pub(super) original: Option<ShowtimeId>,
     /// Whether each showtime gets a dedicated group.
     pub(super) is_hot: bool,
+    /// The organiser's estimate for each showtime, or for a new tour. Without one, a replacement keeps its predecessor's.
+    pub(super) expected_buyers: Option<u64>,
     /// The existing tour that they join. A new one is in `publication`.
     pub(super) tour: Option<TourId>,
     pub(super) publication: &'a Publication,
@@ -94,6 +96,7 @@ impl SalesService {
             overlaps: new.overlaps.as_ref(),
             original: None,
             is_hot: new.crowd.is_hot(),
+            expected_buyers: new.crowd.expected_buyers,
             tour: new.tour.map_or(TourChoice::Separate, TourChoice::Existing).joined(None, new.overlaps.as_ref()),
             publication: &publication,
         };
@@ -116,11 +119,13 @@ impl SalesService {
         request: RequestId,
         planned: Planned,
         layout: &Layout,
-        SchedulingOptions { accessible, overlaps: named, original, is_hot, tour, publication }: SchedulingOptions<'_>,
+        SchedulingOptions { accessible, overlaps: named, original, is_hot, expected_buyers, tour, publication }: SchedulingOptions<'_>,
     ) -> Result<Applied, ServiceError> {
         let task = Task::Publish(publication.clone());
+        // An existing tour keeps its own estimate.
+        let options = estimate_options(&self.ctx, if tour.is_some() { None } else { expected_buyers }).await?;
         let send = async |first: FirstCommand| {
-            let begin = task.begin(layout.organisation, Some(first), Vec::new())?;
+            let begin = task.begin(layout.organisation, Some(first), options.clone())?;
             Ok::<_, ServiceError>(self.ctx.begin_job(request, begin).await?)
         };
         let new_tour = publication.tour.as_ref().map(|plan| plan.target(is_hot, self.ctx.clock.now()));

@@ -259,6 +259,7 @@ impl<'a> Relocation<'a> {
             overlaps: Some(&named),
             original: None,
             is_hot: true,
+            expected_buyers: None,
             tour: None,
             publication: &Publication::default(),
         };

@@ -1,7 +1,7 @@
 //! Tours: their limit and their rounds. Dates join a tour when they are [published](super::tour_publication).
 
 use super::draw_secret::generate_draw_secret;
-use super::expected_demand::{ExpectedDemand, extend_tour_reservation};
+use super::expected_demand::{ExpectedDemand, estimate_options, extend_tour_reservation};
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use crate::cache::Status;
@@ -114,7 +114,8 @@ impl TourService {
         let first = FirstCommand::CreateTour(CreateTour { event, dedicated_until });
         let task = Task::Publish(Publication { tour: Some(plan), ..Publication::default() });
         let request = key.request_id(&*self.ctx.ids, organiser.user);
-        let begun = self.ctx.begin_job(request, task.begin(entry.organisation, Some(first), Vec::new())?).await?;
+        let options = estimate_options(&self.ctx, demand.expected_buyers).await?;
+        let begun = self.ctx.begin_job(request, task.begin(entry.organisation, Some(first), options)?).await?;
         let written = begun.into_write_result(None, |outcome| match outcome {
             Outcome::TourCreated { tour } => Ok(tour),
             other => Err(other),

@@ -23,6 +23,7 @@ pub(crate) mod runs;
 mod sale_phases;
 mod same_sale;
 mod selling_prices;
+mod shard_choice;
 mod supply;
 mod supply_pages;
 mod timetables;
