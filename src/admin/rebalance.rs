@@ -15,9 +15,6 @@ use vestibule_cluster::placement::OVERLOAD_PERCENT;
 use vestibule_engine::{GroupId, NodeState};
 use vestibule_proto::v1::{BalanceState, Freeze, GroupWeight};
 
-/// How long the first request is repeated. That outlasts an election, and still reports a lasting error soon.
-const START_TIMEOUT: Duration = Duration::from_secs(15);
-
 type Voters = BTreeMap<GroupId, Vec<u64>>;
 
 pub(crate) async fn rebalance(
@@ -102,10 +99,9 @@ struct Rebalance {
 
 impl Rebalance {
     async fn run(admin: &Admin, ignore_freeze: bool, until: WaitArgs, deadline: Instant) -> anyhow::Result<Self> {
-        let start = async || Self::start(admin, ignore_freeze).await;
-        let mut run = retry(until, deadline.min(Instant::now() + START_TIMEOUT), start).await?;
+        let mut run = Self::start(admin, ignore_freeze).await?;
         for node in &run.left_out {
-            eprintln!("Node {node} gets no replicas, because it is unreachable or lacks disk space or memory.");
+            eprintln!("Node {node} gets no replicas, because it is unreachable or has a full disk.");
         }
         if !until.no_wait {
             let settled = run.wait(admin, ignore_freeze, until, deadline).await?;
