@@ -33,6 +33,7 @@ fn sales_continue_while_a_node_is_low_on_memory() {
         (status.contains("of 2 MiB of memory") && !output.status.success()).then_some(status)
     });
     assert!(status.contains("! node 3 uses ") && status.contains("no new venues, drafts and performances"), "{status}");
+    assert!(status.contains("Add a node, or give it more memory"), "{status}");
     let node = cluster.status().into_iter().find(|node| node["node"] == 3).expect("node 3 answers");
     assert_eq!(node["memoryLimitBytes"], 2 << 20);
     assert!(node["memoryUsedBytes"].as_u64().is_some_and(|used| used > 2 << 20), "{node}");
@@ -74,8 +75,14 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     cluster.start_node(2);
     cluster.wait_until_caught_up(2);
 
+    // The last report of a dead node blocks nothing.
+    cluster.kill_node(3);
+    eventually("a new sale is accepted", || {
+        let args = ["ctl", "sell", "--url", &cluster.urls()[0], "--token", &token];
+        vestibule(&args).output().expect("the command runs").status.success().then_some(())
+    });
+
     // With more memory, normal service resumes.
-    cluster.stop_node(3);
     cluster.start_node(3);
     eventually("the cluster is healthy", || {
         cluster.ctl(&["status"]).output().expect("the command runs").status.success().then_some(())

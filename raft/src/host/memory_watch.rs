@@ -1,6 +1,6 @@
 //! Memory pressure: tracks which nodes are low on memory, and rejects commands that add permanent state.
 //!
-//! All nodes hold the same state, so they would run out of memory at about the same time. Before that happens, the
+//! A group's nodes hold the same state, so they would run out of memory at about the same time. Before that happens, the
 //! cluster stops accepting new permanent state. Running sales continue.
 //!
 //! ```text
@@ -9,8 +9,9 @@
 //!                                    and showtimes             join a queue
 //! ```
 //!
-//! Heartbeats carry each node's state. The catalogue is on every node, so the directory checks all nodes; a shard
-//! refuses joins only if its reachable voters with enough memory are no majority.
+//! Heartbeats carry each node's state. A group considers only its own members, and only while they are reachable. The
+//! directory is on every node, so any node can block the catalogue. A shard refuses joins only if its reachable voters
+//! with enough memory are no majority.
 
 use crate::group::Group;
 use crate::peers::health::PeerHealth;
@@ -19,8 +20,6 @@ use crate::types::NodeId;
 use openraft::async_runtime::WatchReceiver;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::Duration;
-use tokio::time::Instant;
 use vestibule_engine::Growth;
 use vestibule_proto::v1::MemoryState;
 
@@ -29,16 +28,13 @@ const THRESHOLDS: [(MemoryState, u64); 3] =
     [(MemoryState::Spent, 90), (MemoryState::Short, 80), (MemoryState::Scarce, 70)];
 /// How many percentage points usage must fall below a threshold to leave its state. This prevents flapping.
 const HYSTERESIS: u64 = 5;
-/// How long an unreachable node's last report blocks the catalogue. A node that was killed for lack of memory has usually
-/// restarted by then.
-const REPORT_TTL: Duration = Duration::from_secs(600);
 
 /// The memory state of this node and its peers.
 pub(crate) struct MemoryWatch {
     node: NodeId,
     meter: Arc<dyn MemoryMeter>,
     own: Mutex<(MemoryUse, MemoryState)>,
-    others: Mutex<BTreeMap<NodeId, (MemoryState, Instant)>>,
+    others: Mutex<BTreeMap<NodeId, MemoryState>>,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -67,18 +63,17 @@ impl MemoryWatch {
 
     /// Records the state that a peer reports.
     pub(crate) fn record_peer_state(&self, node: NodeId, state: MemoryState) {
-        lock(&self.others).insert(node, (state, Instant::now()));
+        lock(&self.others).insert(node, state);
     }
 
-    /// The nodes with too little memory for this kind of new state.
+    /// The nodes that last reported too little memory for this kind of new state.
     fn low_memory_nodes(&self, growth: Growth) -> Vec<NodeId> {
         let limit = match growth {
             Growth::Catalogue => MemoryState::Short,
             Growth::Line => MemoryState::Spent,
         };
         let others = lock(&self.others);
-        let reported = others.iter().filter(|(_, (_, at))| at.elapsed() < REPORT_TTL);
-        let reported = reported.map(|(node, (state, _))| (*node, *state));
+        let reported = others.iter().map(|(node, state)| (*node, *state));
         reported.chain([(self.node, self.own().1)]).filter(|(_, state)| *state >= limit).map(|(node, _)| node).collect()
     }
 
@@ -104,7 +99,7 @@ impl MemoryWatch {
             metrics.borrow_watched().membership_config.membership().get_node(node).is_some()
         };
         let node = match growth {
-            Growth::Catalogue => *lacking.iter().find(keeps)?,
+            Growth::Catalogue => *lacking.iter().filter(keeps).find(|node| links.is_reachable(**node))?,
             Growth::Line => node_that_blocks_joins(&group.voters(), &lacking, |node| links.is_reachable(node))?,
         };
         group.state.growth(command).map(|_| node)
@@ -154,8 +149,8 @@ mod tests {
         }
     }
 
-    #[tokio::test(start_paused = true)]
-    async fn memory_states_have_hysteresis() {
+    #[test]
+    fn memory_states_have_hysteresis() {
         use MemoryState::{Enough, Scarce, Short, Spent};
         let meter = Arc::new(FakeMeter::default());
         let watch = MemoryWatch::new(1, meter.clone());
@@ -192,10 +187,11 @@ mod tests {
         assert_eq!(blocking(&[3], 3), None, "it has died");
         assert_eq!(blocking(&[3], 2), Some(3), "the quorum needs it");
         assert_eq!(blocking(&[2, 3], 0), Some(2));
+        assert_eq!(blocking(&[4, 5, 6], 2), None, "the full nodes host other shards");
     }
 
-    #[tokio::test(start_paused = true)]
-    async fn one_low_memory_node_blocks_growth() {
+    #[test]
+    fn one_low_memory_node_blocks_growth() {
         let watch = MemoryWatch::new(1, Arc::new(FakeMeter::default()));
         watch.record_peer_state(2, MemoryState::Scarce);
         assert!(watch.low_memory_nodes(Growth::Catalogue).is_empty());
@@ -204,10 +200,5 @@ mod tests {
         assert!(watch.low_memory_nodes(Growth::Line).is_empty(), "waiting lines are restricted last");
         watch.record_peer_state(3, MemoryState::Spent);
         assert_eq!(watch.low_memory_nodes(Growth::Line), [3]);
-        // The node was killed, and will be just as low on memory after its restart.
-        tokio::time::advance(REPORT_TTL / 2).await;
-        assert_eq!(watch.low_memory_nodes(Growth::Catalogue), [3]);
-        tokio::time::advance(REPORT_TTL).await;
-        assert!(watch.low_memory_nodes(Growth::Catalogue).is_empty());
     }
 }

@@ -17,6 +17,7 @@ use crate::instruments::{Instruments, PROPOSAL_RESULTS};
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
 use crate::seams::Clock;
+use crate::types::NodeId;
 use crate::wal::Wal;
 use openraft::async_runtime::WatchReceiver;
 use prometheus_client::collector::Collector;
@@ -25,6 +26,7 @@ use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::exemplar::Exemplar;
 use prometheus_client::registry::{Registry, Unit};
 use sales::SalesMetrics;
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -94,8 +96,21 @@ impl NodeMetrics {
         }
     }
 
-    /// The reason, if any, why the node cannot serve all its groups (readiness check).
+    /// The reason, if any, why the node cannot serve all its groups (readiness check). Replicas that are moving to or
+    /// from the node do not count.
     pub fn not_ready(&self) -> Option<String> {
+        let mut groups = self.sources.groups.all();
+        if let Ok(directory) = self.sources.groups.get(GroupId::DIRECTORY) {
+            let placements = read_desired_placement(&directory.state).placements;
+            groups.retain(|group| {
+                let version = placements.get(&group.id).map_or(0, |placement| placement.version);
+                group.id == GroupId::DIRECTORY || !is_in_transit(group.node, &group.voters(), version)
+            });
+        }
+        self.cannot_serve(&groups)
+    }
+
+    fn cannot_serve(&self, groups: &[Arc<Group>]) -> Option<String> {
         if let Some(reason) = self.sources.hung_disk() {
             return Some(reason);
         }
@@ -103,7 +118,6 @@ impl NodeMetrics {
         if waiting > 0 {
             return Some(format!("{waiting} groups wait for a peer's checkpoint"));
         }
-        let groups = self.sources.groups.all();
         let leaderless = groups.iter().filter(|group| !group.has_leader(self.sources.leader_timeout)).count();
         if leaderless > 0 {
             let silent = self.sources.unreachable_peers();
@@ -134,8 +148,14 @@ impl NodeMetrics {
 
     /// Describes data that this node should have but that is in neither its log nor its checkpoints, if any.
     pub fn missing(&self) -> Option<String> {
-        self.not_ready().or_else(|| self.sources.missing())
+        self.cannot_serve(&self.sources.groups.all()).or_else(|| self.sources.missing())
     }
+}
+
+/// Whether a shard's replica is arriving or leaving. A replica that knows no voters yet is arriving, unless the shard
+/// still has its first placement and is being formed.
+fn is_in_transit(node: NodeId, voters: &BTreeSet<NodeId>, placement_version: u64) -> bool {
+    if voters.is_empty() { placement_version > 1 } else { !voters.contains(&node) }
 }
 
 /// One scrape.
@@ -497,4 +517,17 @@ struct GroupStats {
     quiescent: i64,
     queue: i64,
     replication: Vec<(u64, i64)>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_voters_and_founders_count_for_readiness() {
+        assert!(!is_in_transit(3, &[1, 2, 3].into(), 2));
+        assert!(!is_in_transit(4, &[].into(), 1), "the shard is being formed");
+        assert!(is_in_transit(4, &[].into(), 2), "the replica waits for its snapshot");
+        assert!(is_in_transit(4, &[1, 2, 3].into(), 2), "it is a learner, or has been replaced");
+    }
 }

@@ -121,7 +121,9 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
             Some(refused)
         }
     });
-    let says = format!("node {short} has too little memory for new venues, drafts and performances");
+    let says = format!(
+        "node {short} has too little memory for new venues, drafts and performances: add a node, or give it more memory"
+    );
     assert_eq!(refused.await, ProposeError::ShortOfMemory(says));
     let repeated = propose_to_directory(&cluster, 2, venue()).await.expect("a repeated request gets its first answer");
     assert!(repeated.replayed && repeated.result.is_ok(), "{repeated:?}");

@@ -80,7 +80,8 @@ impl GroupCommands {
             Growth::Catalogue => "venues, drafts and performances",
             Growth::Line => "places in line",
         };
-        Err(failure(Kind::ShortOfMemory, format!("node {lacking} has too little memory for new {what}")))
+        let detail = format!("node {lacking} has too little memory for new {what}: add a node, or give it more memory");
+        Err(failure(Kind::ShortOfMemory, detail))
     }
 
     /// The reply to a command that is refused without being proposed.
