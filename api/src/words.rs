@@ -165,6 +165,18 @@ words! {
         Removed = "removed",
     }
 
+    /// Whether replicas are moving to balance the nodes.
+    BalanceState {
+        /// No permitted move would improve the balance.
+        Settled = "settled",
+        /// Replicas are moving.
+        Moving = "moving",
+        /// Replicas will move once the nodes have been stable for a while.
+        Waiting = "waiting",
+        /// Replicas will move once a freeze ends.
+        Frozen = "frozen",
+    }
+
     /// How a payment ended.
     PaymentStatus {
         /// The amount was captured.

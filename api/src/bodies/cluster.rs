@@ -1,7 +1,7 @@
 //! The state of the cluster, for operators.
 
 use crate::time::Time;
-use crate::words::NodeState;
+use crate::words::{BalanceState, NodeState};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use utoipa::ToSchema;
@@ -19,6 +19,30 @@ pub struct ClusterBody {
     pub troubles: Vec<String>,
     /// Reasons why the cluster version (level) cannot advance. Normal during an upgrade.
     pub outdated: Vec<String>,
+    /// Omitted while the metadata group has no leader.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub balance: Option<BalanceBody>,
+}
+
+/// How well the shards are spread over the nodes.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct BalanceBody {
+    /// `settled` if no permitted move would improve the balance. Otherwise replicas are `moving`, or will move once the
+    /// nodes are stable (`waiting`) or a freeze ends (`frozen`).
+    pub state: BalanceState,
+    /// The shards that are too large for a better balance, the heaviest first. They need larger nodes.
+    pub oversized_groups: Vec<u32>,
+    pub freezes: Vec<FreezeBody>,
+}
+
+/// Around a large opening, no replica or leadership moves to or from the nodes of its shard.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct FreezeBody {
+    pub group: u32,
+    pub nodes: Vec<u64>,
+    pub until: Time,
 }
 
 /// A node. Its status report is omitted while it is unreachable.
@@ -54,6 +78,11 @@ pub struct ReportBody {
     pub memory_limit_bytes: Option<u64>,
     /// Whether the node has too little memory for new venues, drafts and showtimes.
     pub memory_short: bool,
+    /// The data, load and expected buyers on the node, as a percentage of what is fair for its memory limit. Omitted
+    /// unless the node is active and the cluster has a `balance`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub share_percent: Option<u64>,
 }
 
 /// A Raft group. The leader's report is omitted while there is no leader.
@@ -80,6 +109,9 @@ pub struct LedBody {
     /// The replication lag of the slowest follower, in log entries.
     pub lag: u64,
     pub followers: Vec<FollowerBody>,
+    /// An estimate of the memory that one replica takes.
+    #[serde(default)]
+    pub memory_bytes: u64,
 }
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -113,9 +145,9 @@ pub struct NodeInput {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RebalancedBody {
-    /// The groups that will move to other nodes.
+    /// The groups that will move to other nodes, two at a time, unless their size or load changes meanwhile.
     pub groups: Vec<MovedGroup>,
-    /// Active nodes that are not assigned any group.
+    /// Active nodes that get no replicas, because they are unreachable or have a full disk.
     pub left_out: BTreeSet<u64>,
 }
 

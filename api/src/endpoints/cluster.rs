@@ -13,12 +13,18 @@ const NODES: &[Code] = &[Code::NoWayToNodes, Code::OnlyOperators, Code::NotDone]
 const FORCE: &[Parameter] =
     &[query("force", Flag, "Proceed even if too few active nodes remain for all replicas. Default `false`.")];
 
+const IGNORE_FREEZE: &[Parameter] = &[query(
+    "ignoreFreeze",
+    Flag,
+    "End the freezes around large openings, so that replicas move now. Default `false`.",
+)];
+
 endpoints!(
-    /// Returns the nodes, groups and current problems.
+    /// Returns the nodes, groups, balance and current problems.
     pub static GET_CLUSTER: Endpoint<(), (), ClusterBody> =
         Endpoint::get("/api/v1/admin/cluster").for_operators().returns(200, "The cluster").errors(NODES);
 
-    /// Registers a node. `POST /api/v1/admin/rebalance` then moves groups to it.
+    /// Registers a node. It gets its share of the groups by itself.
     pub static ADD_NODE: Endpoint<(), NodeInput, WantedNode> = Endpoint::post("/api/v1/admin/nodes")
         .for_operators()
         .takes(|| json!({"id": 4, "address": "node4.internal:7000"}))
@@ -30,6 +36,7 @@ endpoints!(
     pub static REMOVE_NODE: Endpoint<u64, (), WantedNode> = Endpoint::delete("/api/v1/admin/nodes/{id}")
         .for_operators()
         .parameters(FORCE)
+        .parameters(IGNORE_FREEZE)
         .errors(&[Code::TooFewNodes])
         .returns(200, "The node's desired state")
         .errors(NODES)
@@ -39,19 +46,21 @@ endpoints!(
     pub static DRAIN_NODE: Endpoint<u64, (), WantedNode> = Endpoint::post("/api/v1/admin/nodes/{id}/drain")
         .for_operators()
         .parameters(FORCE)
+        .parameters(IGNORE_FREEZE)
         .errors(&[Code::TooFewNodes])
         .returns(200, "The node's desired state")
         .errors(NODES);
 
-    /// Reactivates a drained node.
+    /// Reactivates a drained node. It gets its share back by itself.
     pub static ACTIVATE_NODE: Endpoint<u64, (), WantedNode> = Endpoint::delete("/api/v1/admin/nodes/{id}/drain")
         .for_operators()
         .returns(200, "The node's desired state")
         .errors(NODES);
 
-    /// Spreads the groups evenly over the active nodes.
+    /// Starts balancing the nodes now. The cluster also does this by itself, once its nodes are stable.
     pub static REBALANCE: Endpoint<(), (), RebalancedBody> = Endpoint::post("/api/v1/admin/rebalance")
         .for_operators()
+        .parameters(IGNORE_FREEZE)
         .returns(200, "The planned moves")
         .errors(NODES)
         .errors(&[Code::VersionMismatch]);

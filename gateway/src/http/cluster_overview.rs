@@ -1,14 +1,19 @@
 //! The cluster overview for operators.
 
 use crate::services::ClusterOverview;
-use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
+use vestibule_api::bodies::cluster::{
+    BalanceBody, ClusterBody, FollowerBody, FreezeBody, GroupBody, LedBody, NodeBody, ReportBody,
+};
 use vestibule_api::time::Time;
-use vestibule_api::words::NodeState;
+use vestibule_api::words::{BalanceState, NodeState};
 use vestibule_cluster::admin::{HealthIssue, LeaderReport, is_short_of_memory, voters};
+use vestibule_engine::Timestamp;
+use vestibule_proto::v1;
 
 /// Builds the overview shared by the API and the cluster page.
 pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterBody {
     let overview = &seen.overview;
+    let shares = overview.share_percents();
     let node = |(id, (address, state)): (u64, (String, String))| {
         let known = |bytes: u64, of: u64| (of > 0).then_some(bytes);
         let report = overview.answers().find(|report| report.node == id).map(|report| ReportBody {
@@ -25,6 +30,7 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
             memory_used_bytes: known(report.memory_used_bytes, report.memory_limit_bytes),
             memory_limit_bytes: known(report.memory_limit_bytes, report.memory_limit_bytes),
             memory_short: is_short_of_memory(report),
+            share_percent: shares.get(&id).copied(),
         });
         NodeBody { id, address, state: NodeState::named(&state), report }
     };
@@ -35,6 +41,7 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
         voters: led.status.voters.clone(),
         learners: led.status.learners.clone(),
         lag: led.lag(),
+        memory_bytes: led.status.memory_bytes,
         followers: led
             .status
             .followers
@@ -58,5 +65,24 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
         groups: groups.collect(),
         troubles: troubles.map(|trouble: HealthIssue| trouble.to_string()).collect(),
         outdated: overview.outdated(),
+        balance: overview.balance().map(balance_body),
+    }
+}
+
+fn balance_body(balance: &v1::Balance) -> BalanceBody {
+    let freeze = |it: &v1::Freeze| FreezeBody {
+        group: it.group,
+        nodes: it.nodes.clone(),
+        until: Time::from(Timestamp(it.until)),
+    };
+    BalanceBody {
+        state: match balance.state() {
+            v1::BalanceState::Settled => BalanceState::Settled,
+            v1::BalanceState::Moving => BalanceState::Moving,
+            v1::BalanceState::Waiting => BalanceState::Waiting,
+            v1::BalanceState::Frozen => BalanceState::Frozen,
+        },
+        oversized_groups: balance.oversized.iter().map(|it| it.group).collect(),
+        freezes: balance.freezes.iter().map(freeze).collect(),
     }
 }

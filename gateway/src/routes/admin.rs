@@ -5,7 +5,7 @@ use crate::http::cluster_overview::cluster_body;
 use crate::http::extract::{Body, NoBody, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::{ApiResult, json};
-use crate::services::AppState;
+use crate::services::{AppState, MoveOptions};
 use axum::extract::{Path, State};
 use http::StatusCode;
 use std::sync::Arc;
@@ -13,16 +13,18 @@ use vestibule_api::Code;
 use vestibule_api::bodies::cluster::{
     ClusterBody, MovedGroup, NodeInput, RebalancedBody, TransferInput, TransferredBody, WantedNode,
 };
-use vestibule_cluster::admin::voters;
 use vestibule_engine::GroupId;
 
 fn parse_node_id(text: &str) -> Result<u64, Problem> {
     text.parse().map_err(|_| Problem::new(Code::NoSuchNode, "invalid node id: expected a number"))
 }
 
-/// `?force=true` allows the change even if fewer active nodes remain than the replication factor.
-fn force(query: &Query) -> Result<bool, Problem> {
-    Ok(query.parsed("force")?.unwrap_or(false))
+fn ignore_freeze(query: &Query) -> Result<bool, Problem> {
+    Ok(query.parsed("ignoreFreeze")?.unwrap_or(false))
+}
+
+fn move_options(query: &Query) -> Result<MoveOptions, Problem> {
+    Ok(MoveOptions { force: query.parsed("force")?.unwrap_or(false), ignore_freeze: ignore_freeze(query)? })
 }
 
 pub(super) async fn cluster(State(app): State<Arc<AppState>>) -> ApiResult<ClusterBody> {
@@ -39,7 +41,10 @@ pub(super) async fn remove(
     Path(id): Path<String>,
     query: Query,
 ) -> ApiResult<WantedNode> {
-    json(StatusCode::OK, &WantedNode::from(app.operations.remove_node(parse_node_id(&id)?, force(&query)?).await?))
+    json(
+        StatusCode::OK,
+        &WantedNode::from(app.operations.remove_node(parse_node_id(&id)?, move_options(&query)?).await?),
+    )
 }
 
 pub(super) async fn drain(
@@ -48,18 +53,20 @@ pub(super) async fn drain(
     query: Query,
     _: NoBody,
 ) -> ApiResult<WantedNode> {
-    json(StatusCode::OK, &WantedNode::from(app.operations.drain_node(parse_node_id(&id)?, force(&query)?).await?))
+    json(
+        StatusCode::OK,
+        &WantedNode::from(app.operations.drain_node(parse_node_id(&id)?, move_options(&query)?).await?),
+    )
 }
 
 pub(super) async fn activate(State(app): State<Arc<AppState>>, Path(id): Path<String>) -> ApiResult<WantedNode> {
     json(StatusCode::OK, &WantedNode::from(app.operations.activate_node(parse_node_id(&id)?).await?))
 }
 
-pub(super) async fn rebalance(State(app): State<Arc<AppState>>, _: NoBody) -> ApiResult<RebalancedBody> {
-    let written = app.operations.rebalance().await?;
-    let groups =
-        written.changed.iter().map(|record| MovedGroup { id: record.group.0, wanted: voters(record) }).collect();
-    json(StatusCode::OK, &RebalancedBody { groups, left_out: written.left_out })
+pub(super) async fn rebalance(State(app): State<Arc<AppState>>, query: Query, _: NoBody) -> ApiResult<RebalancedBody> {
+    let plan = app.operations.rebalance(ignore_freeze(&query)?).await?;
+    let groups = plan.changed.into_iter().map(|it| MovedGroup { id: it.group.0, wanted: it.voters }).collect();
+    json(StatusCode::OK, &RebalancedBody { groups, left_out: plan.left_out })
 }
 
 pub(super) async fn transfer(

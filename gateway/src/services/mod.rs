@@ -103,6 +103,7 @@ pub(crate) use notifications::emails::{Bounce, validate_email_template};
 pub(crate) use notifications::entrants::entrant_message;
 pub(crate) use notifications::webhooks::{EndpointChange, WebhookLogEntry};
 pub(crate) use operations::admin_client::ClusterOverview;
+pub(crate) use operations::cluster_admin::MoveOptions;
 pub(crate) use operations::health::monitor_clock_skew;
 pub(crate) use organisations::administration::OrganisationRow;
 pub(crate) use organisations::api_keys::ApiKeyParams;

@@ -5,8 +5,8 @@ use super::sample::AnyPage;
 use vestibule_web::{
     Frame,
     views::{
-        Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment, NodeAction,
-        NodeChange, NodeState, NodeStatsView,
+        Cluster, ClusterFreeze, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment,
+        NodeAction, NodeChange, NodeState, NodeStatsView,
     },
 };
 
@@ -55,6 +55,8 @@ pub(super) fn all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
         ClusterIssue::Obstacle { what: "g4 cannot be placed: too few active nodes".to_owned() },
     ];
     drained.moving = 2;
+    let nodes = ["1", "2", "3"].map(str::to_owned).into();
+    drained.freezes = vec![ClusterFreeze { group: 4, nodes, until: Moment { millis: NOW + 240_000, zone: None } }];
     drained.nodes[0].state = NodeState::Unwell;
     let state = NodeState::Draining { left: 2 };
     drained.nodes[2] = ClusterNode { state, order: Some(NodeAction::Activate), ..drained.nodes[2].clone() };
@@ -90,6 +92,7 @@ fn cluster() -> Cluster {
         may_go: false,
         figures: Some(NodeStatsView {
             leads: 3,
+            share_percent: Some(92 + 4 * id),
             disk: Some(DiskRoom { percent: 31 + id, free: 138 - id }),
             clock: id as i64 - 2,
             version: "1.4.0".to_owned(),
@@ -99,12 +102,14 @@ fn cluster() -> Cluster {
     };
     let group = |id: u32| ClusterGroup {
         id,
+        memory_mib: Some(u64::from(3 + 17 * id)),
         parts: (0..3).map(|node| if node == id % 3 { GroupPart::Leads } else { GroupPart::Follows }).collect(),
     };
     Cluster {
         at: Moment { millis: NOW, zone: None },
         troubles: Vec::new(),
         moving: 0,
+        freezes: Vec::new(),
         spare: 1,
         nodes: (1..=3).map(node).collect(),
         groups: (0..9).map(group).collect(),

@@ -76,7 +76,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         node.zone = Some(zone.to_owned());
         node.is_running = Some(node.id != 2);
     }
-    grown.advice = vec!["no group uses node 4: `vestibule ctl rebalance` gives it its share".to_owned()];
+    grown.advice = vec!["no group uses node 4: add shards with `vestibule ctl groups`".to_owned()];
     grown.moves = vec![ClusterMove {
         at: moment(OPENING),
         change: "node 2 takes the lead of g3 from node 1".to_owned(),

@@ -12,6 +12,8 @@ pub struct Cluster {
     pub troubles: Vec<ClusterIssue>,
     /// The number of groups that are being moved to other nodes.
     pub moving: u64,
+    /// The freezes that are in force.
+    pub freezes: Vec<ClusterFreeze>,
     /// How many more nodes can fail, in the worst case, before a group loses quorum.
     pub spare: u64,
     /// All nodes, sorted by id.
@@ -107,6 +109,14 @@ pub enum ClusterIssue {
     },
 }
 
+/// Around a large opening, nothing moves to or from the nodes of its group.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ClusterFreeze {
+    pub group: u32,
+    pub nodes: Vec<String>,
+    pub until: Moment,
+}
+
 /// A node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ClusterNode {
@@ -129,6 +139,8 @@ pub struct ClusterNode {
 pub struct NodeStatsView {
     /// The number of groups that the node leads.
     pub leads: u64,
+    /// The node's data, load and expected buyers, as a percentage of its fair share. `None` unless it is active.
+    pub share_percent: Option<u64>,
     /// Disk usage, if known.
     pub disk: Option<DiskRoom>,
     /// Clock skew relative to most other nodes, in milliseconds. Positive if ahead.
@@ -235,6 +247,8 @@ pub enum ClusterRefusal {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ClusterGroup {
     pub id: u32,
+    /// The memory that one replica takes. `None` without a leader.
+    pub memory_mib: Option<u64>,
     /// Each node's role in the group, in node order.
     pub parts: Vec<GroupPart>,
 }

@@ -48,8 +48,8 @@ cluster-trouble-disk_full-next = Der Knoten schreibt nichts mehr, und andere fü
 cluster-trouble-disk_fills = Die Festplatte von Knoten { $node } ist zu { $percent } % voll
 cluster-trouble-disk_fills-next = Schaffen Sie Platz oder vergrößern Sie die Festplatte. Mit voller Festplatte kann ein Knoten keine Gruppe führen.
 cluster-trouble-memory = Knoten { $node } belegt { $percent } % seines Arbeitsspeichers
-cluster-trouble-memory_short-next = Neue Veranstaltungsorte, Entwürfe und Veranstaltungen werden abgelehnt; laufende Verkäufe gehen weiter. Geben Sie dem Knoten mehr Arbeitsspeicher.
-cluster-trouble-memory_fills-next = Geben Sie ihm mehr Arbeitsspeicher. Wird er knapp, werden neue Veranstaltungsorte, Entwürfe und Veranstaltungen abgelehnt.
+cluster-trouble-memory_short-next = Neue Veranstaltungsorte, Entwürfe und Veranstaltungen werden abgelehnt; laufende Verkäufe gehen weiter. Fügen Sie einen Knoten hinzu, oder geben Sie diesem mehr Arbeitsspeicher.
+cluster-trouble-memory_fills-next = Fügen Sie einen Knoten hinzu, oder geben Sie diesem mehr Arbeitsspeicher. Wird er knapp, werden neue Veranstaltungsorte, Entwürfe und Veranstaltungen abgelehnt.
 cluster-trouble-clock_off = Die Uhr von Knoten { $node } geht um { $ahead } ms falsch
 cluster-trouble-clock_off-next = Er führt keine Gruppe, bis seine Uhr stimmt. Prüfen Sie seinen Zeitdienst.
 cluster-trouble-certificate_ends = { $days ->
@@ -71,6 +71,12 @@ cluster-moving = { $count ->
     [one] { $count } Gruppe wird auf andere Knoten verschoben.
    *[other] { $count } Gruppen werden auf andere Knoten verschoben.
 }
+cluster-freeze = { $count ->
+    [one] Bis { $time } wird auf Knoten { $nodes } nichts verschoben, weil in Gruppe { $group } ein großer Verkauf startet.
+   *[other] Bis { $time } wird auf den Knoten { $nodes } nichts verschoben, weil in Gruppe { $group } ein großer Verkauf startet.
+}
+cluster-freeze-next = Verteilen, Leeren und Entfernen warten auf das Ende dieser Sperre. Wenn Sie sie aufheben, können Käufe kurz stocken.
+cluster-ignore-freeze = Sperre aufheben und verteilen
 
 ## Zahlen
 
@@ -91,6 +97,9 @@ cluster-nodes = Knoten
 cluster-node = Knoten { $node }
 cluster-node-head = Knoten
 cluster-state = Status
+cluster-share = Anteil
+cluster-percent = { $percent } %
+cluster-share-about = Der Anteil eines Knotens umfasst seine Daten, seine Last und den erwarteten Andrang; 100 % passen zu seinem Arbeitsspeicher. Der Cluster gleicht die Anteile selbst aus, auch nach dem Hinzufügen eines Knotens.
 cluster-leads = Geführte Gruppen
 cluster-disk = Festplatte
 cluster-disk-of = Festplatte von Knoten { $node }
@@ -115,7 +124,7 @@ cluster-restart = Neu starten
 cluster-drain = Leeren
 cluster-activate = Reaktivieren
 cluster-remove = Entfernen
-cluster-rebalance = Gruppen neu verteilen
+cluster-rebalance = Jetzt neu verteilen
 cluster-look-only = Dieses Gateway hat nur Lesezugriff. Für Änderungen nutzen Sie diese Befehle mit der Nummer des Knotens:
 
 ## Gruppen
@@ -125,6 +134,8 @@ cluster-advice = Empfehlungen
 cluster-moves = Zuletzt verschobene Gruppen
 cluster-groups = Gruppen
 cluster-group-head = Gruppe
+cluster-memory = Arbeitsspeicher
+cluster-mib = { $count } MiB
 cluster-directory = Verzeichnis
 cluster-part-leads = Leader
 cluster-part-follows = Follower
@@ -136,7 +147,7 @@ cluster-behind = { $count } zurück
 cluster-did-drain = Knoten { $node } gibt seine Gruppen ab.
 cluster-did-activate = Knoten { $node } kann wieder Gruppen übernehmen.
 cluster-did-remove = Knoten { $node } wird entfernt.
-cluster-did-rebalance = Die Gruppen werden gleichmäßig verteilt.
+cluster-did-rebalance = Die Neuverteilung hat begonnen.
 cluster-too-few = { $left ->
     [one] Ohne Knoten { $node } bleibt nur { $left } aktiver Knoten
    *[other] Ohne Knoten { $node } bleiben nur { $left } aktive Knoten

@@ -48,8 +48,8 @@ cluster-trouble-disk_full-next = The node accepts no new writes, and other nodes
 cluster-trouble-disk_fills = The disk of node { $node } is { $percent }% full
 cluster-trouble-disk_fills-next = Free up space or give it a larger disk. A node with a full disk cannot lead any group.
 cluster-trouble-memory = Node { $node } is using { $percent }% of its memory
-cluster-trouble-memory_short-next = New venues, drafts and events are being refused; current sales continue. Give the node more memory.
-cluster-trouble-memory_fills-next = Give it more memory. If it runs short, new venues, drafts and events will be refused.
+cluster-trouble-memory_short-next = New venues, drafts and events are being refused; current sales continue. Add a node, or give this one more memory.
+cluster-trouble-memory_fills-next = Add a node, or give this one more memory. If it runs short, new venues, drafts and events will be refused.
 cluster-trouble-clock_off = The clock of node { $node } is off by { $ahead } ms
 cluster-trouble-clock_off-next = It cannot lead any group until its clock is correct. Check its time service.
 cluster-trouble-certificate_ends = { $days ->
@@ -71,6 +71,12 @@ cluster-moving = { $count ->
     [one] { $count } group is moving to other nodes.
    *[other] { $count } groups are moving to other nodes.
 }
+cluster-freeze = { $count ->
+    [one] Until { $time }, nothing moves to or from node { $nodes }, because a large sale opens in group { $group }.
+   *[other] Until { $time }, nothing moves to or from nodes { $nodes }, because a large sale opens in group { $group }.
+}
+cluster-freeze-next = Rebalancing, drains and removals wait for this freeze. If you end it, buyers may notice a short pause.
+cluster-ignore-freeze = End freeze and rebalance
 
 ## Statistics
 
@@ -91,6 +97,9 @@ cluster-nodes = Nodes
 cluster-node = node { $node }
 cluster-node-head = Node
 cluster-state = Status
+cluster-share = Share
+cluster-percent = { $percent }%
+cluster-share-about = A node’s share counts its data, load and expected buyers, and 100% is fair for its memory limit. The cluster evens out the shares by itself, also after you add a node.
 cluster-leads = Groups led
 cluster-disk = Disk
 cluster-disk-of = Disk of node { $node }
@@ -115,7 +124,7 @@ cluster-restart = Restart
 cluster-drain = Drain
 cluster-activate = Reactivate
 cluster-remove = Remove
-cluster-rebalance = Rebalance groups
+cluster-rebalance = Rebalance now
 cluster-look-only = This gateway is read-only. To make changes, run these commands with the node’s number:
 
 ## Groups
@@ -125,6 +134,8 @@ cluster-advice = Recommendations
 cluster-moves = Recent group moves
 cluster-groups = Groups
 cluster-group-head = Group
+cluster-memory = Memory
+cluster-mib = { $count } MiB
 cluster-directory = directory
 cluster-part-leads = leader
 cluster-part-follows = follower
@@ -136,7 +147,7 @@ cluster-behind = { $count } behind
 cluster-did-drain = Node { $node } is handing over its groups.
 cluster-did-activate = Node { $node } can take groups again.
 cluster-did-remove = Node { $node } is being removed.
-cluster-did-rebalance = The groups are being rebalanced.
+cluster-did-rebalance = Rebalancing has started.
 cluster-too-few = { $left ->
     [one] Without node { $node }, only { $left } active node is left
    *[other] Without node { $node }, only { $left } active nodes are left

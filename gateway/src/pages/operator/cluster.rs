@@ -7,7 +7,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::ClusterOverview;
+use crate::services::{ClusterOverview, MoveOptions};
 use axum::response::Response;
 use http::StatusCode;
 use serde_json::Value;
@@ -17,10 +17,11 @@ use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBod
 use vestibule_api::words;
 use vestibule_cluster::admin::{HealthIssue as Fault, Overview};
 use vestibule_cluster::tls::CertificateStatus;
-use vestibule_engine::GroupId;
+use vestibule_engine::{GroupId, Timestamp};
+use vestibule_proto::v1::Freeze;
 use vestibule_web::views::{
-    Cluster, ClusterGroup, ClusterIssue, ClusterMove, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction,
-    NodeChange, NodeState, NodeStatsView,
+    Cluster, ClusterFreeze, ClusterGroup, ClusterIssue, ClusterMove, ClusterNode, ClusterRefusal, DiskRoom, GroupPart,
+    NodeAction, NodeChange, NodeState, NodeStatsView,
 };
 
 const PATH: &str = "/cluster";
@@ -69,7 +70,7 @@ async fn render_page(
 pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     if !form.text("rebalance").is_empty() {
-        return match app.operations.rebalance().await {
+        return match app.operations.rebalance(form.text("rebalance") == "ignore-freeze").await {
             Ok(_) => visit.redirect(&format!("{PATH}?did=rebalance"), None, None),
             Err(error) => render_error(visit, None, error.into()).await,
         };
@@ -86,11 +87,12 @@ pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem
         Problem::malformed("expected `rebalance`, or a node id in `drain`, `activate`, `remove`, `kill` or `restart`")
     };
     let (order, node): (NodeAction, u64) = given.ok_or_else(missing)?;
-    let force = form.text("force") == "true";
+    // The notice of a freeze has the button that ends it, also for a drain or a removal.
+    let options = MoveOptions { force: form.text("force") == "true", ignore_freeze: false };
     let changed = match order {
-        NodeAction::Drain => app.operations.drain_node(node, force).await,
+        NodeAction::Drain => app.operations.drain_node(node, options).await,
         NodeAction::Activate => app.operations.activate_node(node).await,
-        NodeAction::Remove => app.operations.remove_node(node, force).await,
+        NodeAction::Remove => app.operations.remove_node(node, options).await,
     };
     match changed {
         // An undo cannot itself be undone.
@@ -123,6 +125,7 @@ fn cluster(seen: &ClusterOverview, may_change: bool, running: &BTreeMap<u64, boo
         at: moment(seen.at, None),
         troubles: list_problems(overview, &body),
         moving: moving.len() as u64,
+        freezes: overview.freezes().iter().map(freeze).collect(),
         spare: body.groups.iter().map(|group| failure_tolerance_or_zero(overview, group)).min().unwrap_or_default(),
         nodes: body.nodes.iter().map(|found| node(found, &body.groups, overview, running)).collect(),
         groups: body.groups.iter().map(|found| group(found, &body.nodes, overview)).collect(),
@@ -136,11 +139,19 @@ fn cluster(seen: &ClusterOverview, may_change: bool, running: &BTreeMap<u64, boo
         advice: overview.advice().iter().map(ToString::to_string).collect(),
         moves: moves
             .map(|it| ClusterMove {
-                at: moment(vestibule_engine::Timestamp(it.at), None),
+                at: moment(Timestamp(it.at), None),
                 change: it.what.clone(),
                 reason: it.why.clone(),
             })
             .collect(),
+    }
+}
+
+fn freeze(freeze: &Freeze) -> ClusterFreeze {
+    ClusterFreeze {
+        group: freeze.group,
+        nodes: freeze.nodes.iter().map(u64::to_string).collect(),
+        until: moment(Timestamp(freeze.until), None),
     }
 }
 
@@ -256,6 +267,7 @@ fn node(node: &NodeBody, groups: &[GroupBody], overview: &Overview, running: &BT
     };
     let figures = node.report.as_ref().map(|report| NodeStatsView {
         leads: report.leads as u64,
+        share_percent: report.share_percent,
         disk: disk_usage(report),
         clock: report.clock_ahead_ms,
         version: report.version.clone(),
@@ -287,5 +299,6 @@ fn group(group: &GroupBody, nodes: &[NodeBody], overview: &Overview) -> ClusterG
             (true, _) => GroupPart::Follows,
         }
     };
-    ClusterGroup { id: group.id, parts: nodes.iter().map(part).collect() }
+    let memory_mib = group.led.as_ref().map(|led| led.memory_bytes.div_ceil(1 << 20));
+    ClusterGroup { id: group.id, memory_mib, parts: nodes.iter().map(part).collect() }
 }

@@ -18,6 +18,9 @@ const REFRESH_WAIT_MAX: Duration = Duration::from_millis(300);
 
 const STALE_AGE_MAX: Duration = Duration::from_secs(3);
 
+/// How long the readiness check uses a balance. Organisers' dashboards ask every second.
+const BALANCE_TTL: Duration = Duration::from_secs(15);
+
 /// A timestamped overview of the cluster.
 #[derive(Debug)]
 pub(crate) struct ClusterOverview {
@@ -69,6 +72,17 @@ impl ClusterAdminClient {
         match self.cached_within(STALE_AGE_MAX) {
             Some(old) => Ok(timeout(REFRESH_WAIT_MAX, next.wait()).await.ok().and_then(Result::ok).unwrap_or(old)),
             None => next.wait().await,
+        }
+    }
+
+    /// Like [`Self::overview`], but an older one will do if it has the controller's balance.
+    pub(super) async fn overview_for_balance(
+        self: &Arc<Self>,
+        clock: &Arc<dyn Clock>,
+    ) -> Result<Arc<ClusterOverview>, ServiceError> {
+        match self.cached_within(BALANCE_TTL) {
+            Some(seen) if seen.overview.balance().is_some() => Ok(seen),
+            _ => self.overview(clock).await,
         }
     }
 

@@ -6,7 +6,30 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use std::sync::Arc;
 use vestibule_cluster::admin::{Admin, AdminError, Rebalanced};
 use vestibule_cluster::seams::check_address;
-use vestibule_engine::{GroupId, NodeRecord};
+use vestibule_engine::{GroupId, NodeRecord, ShowtimeId, Timestamp};
+use vestibule_proto::v1::{Clash, ClashCause};
+
+/// The safeguards that an operator overrides for a change that moves replicas.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct MoveOptions {
+    /// Proceed even if fewer active nodes remain than the replication factor.
+    pub(crate) force: bool,
+    /// End the freezes around large openings.
+    pub(crate) ignore_freeze: bool,
+}
+
+impl MoveOptions {
+    /// The same options for `vestibule ctl`.
+    fn flags(self) -> String {
+        let force = if self.force { " --force" } else { "" };
+        let ignore_freeze = if self.ignore_freeze { " --ignore-freeze" } else { "" };
+        format!("{force}{ignore_freeze}")
+    }
+
+    async fn lift_freezes(self, admin: &Admin) -> Result<(), AdminError> {
+        if self.ignore_freeze { admin.lift_freezes().await } else { Ok(()) }
+    }
+}
 
 impl OperationsService {
     fn cluster_admin(&self) -> Result<Arc<ClusterAdminClient>, ServiceError> {
@@ -16,6 +39,15 @@ impl OperationsService {
     /// The cluster's state, at most a few seconds old. Served from the cache if it was requested recently.
     pub(crate) async fn get_cluster_overview(&self) -> Result<Arc<ClusterOverview>, ServiceError> {
         self.cluster_admin()?.overview(&self.ctx.clock).await
+    }
+
+    /// Why this large opening competes with another one, if it does. A gateway that knows no nodes finds no cause.
+    pub(crate) async fn find_clash(&self, id: ShowtimeId, at: Timestamp) -> Result<Option<ClashCause>, ServiceError> {
+        let Some(client) = self.admin_client.read().clone() else { return Ok(None) };
+        let seen = client.overview_for_balance(&self.ctx.clock).await?;
+        let unknown = || ServiceError::Unavailable("the leader of the metadata group reported no balance".to_owned());
+        let clashes = &seen.overview.balance().ok_or_else(unknown)?.clashes;
+        Ok(clashes.iter().find(|it| it.showtime == id.0 && it.at == at.0).map(Clash::cause))
     }
 
     /// Whether the nodes accept admin changes from this gateway.
@@ -46,9 +78,14 @@ impl OperationsService {
     }
 
     /// Moves all groups and leaderships away from a node.
-    pub(crate) async fn drain_node(&self, node: u64, force: bool) -> Result<NodeRecord, ServiceError> {
-        let command = format!("drain {node}{}", force_flag(force));
-        self.change_cluster(command, |admin| async move { admin.drain(node, force).await }).await
+    pub(crate) async fn drain_node(&self, node: u64, options: MoveOptions) -> Result<NodeRecord, ServiceError> {
+        let command = format!("drain {node}{}", options.flags());
+        self.change_cluster(command, |admin| async move {
+            let record = admin.drain(node, options.force).await?;
+            options.lift_freezes(&admin).await?;
+            Ok(record)
+        })
+        .await
     }
 
     /// Lets a node that was drained take groups again.
@@ -57,9 +94,14 @@ impl OperationsService {
     }
 
     /// Replaces a node in all its groups and removes it permanently.
-    pub(crate) async fn remove_node(&self, node: u64, force: bool) -> Result<NodeRecord, ServiceError> {
-        let command = format!("remove-node {node}{}", force_flag(force));
-        self.change_cluster(command, |admin| async move { admin.remove_node(node, force).await }).await
+    pub(crate) async fn remove_node(&self, node: u64, options: MoveOptions) -> Result<NodeRecord, ServiceError> {
+        let command = format!("remove-node {node}{}", options.flags());
+        self.change_cluster(command, |admin| async move {
+            let record = admin.remove_node(node, options.force).await?;
+            options.lift_freezes(&admin).await?;
+            Ok(record)
+        })
+        .await
     }
 
     /// Restarts or kills one of the demo's nodes.
@@ -93,9 +135,14 @@ impl OperationsService {
         .await
     }
 
-    /// Spreads the groups evenly over the active nodes.
-    pub(crate) async fn rebalance(&self) -> Result<Rebalanced, ServiceError> {
-        self.change_cluster("rebalance".to_owned(), |admin| async move { admin.rebalance().await }).await
+    /// Starts balancing the nodes at once.
+    pub(crate) async fn rebalance(&self, ignore_freeze: bool) -> Result<Rebalanced, ServiceError> {
+        let options = MoveOptions { force: false, ignore_freeze };
+        self.change_cluster(format!("rebalance{}", options.flags()), |admin| async move {
+            options.lift_freezes(&admin).await?;
+            admin.rebalance().await
+        })
+        .await
     }
 
     /// Transfers the leadership of a group to a node.
@@ -103,8 +150,4 @@ impl OperationsService {
         self.change_cluster(format!("transfer {group} {to}"), |admin| async move { admin.transfer(group, to).await })
             .await
     }
-}
-
-fn force_flag(force: bool) -> &'static str {
-    if force { " --force" } else { "" }
 }
