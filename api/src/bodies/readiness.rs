@@ -26,8 +26,8 @@ pub struct ReadinessBody {
 #[serde(rename_all = "camelCase")]
 pub struct ReadinessItem {
     /// `no_payment_method`, `no_access_codes`, `no_general_sale`, `beacon_unreachable`, `draw_overdue`,
-    /// `timetable_conflict`, `no_email`, `late_codes`, `shared_shard`, `above_payment_limit`, `above_email_limit` or
-    /// `above_daily_email_limit`. More may follow.
+    /// `timetable_conflict`, `no_email`, `late_codes`, `shared_shard`, `opening_clash`, `above_payment_limit`,
+    /// `above_email_limit` or `above_daily_email_limit`. More may follow.
     pub code: String,
     /// Who must act: `organiser` or `operator`.
     pub actor: String,

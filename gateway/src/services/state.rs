@@ -118,6 +118,7 @@ impl AppState {
             tours: TourService::new(&ctx, &sales),
             readiness: ReadinessService {
                 ctx: Arc::clone(&ctx),
+                operations: Arc::clone(&operations),
                 notifications: Arc::clone(&notifications),
                 sales: Arc::clone(&sales),
                 payments: Arc::clone(&payments),

@@ -6,7 +6,7 @@ use vestibule_web::views::{
     Console, Readiness, RowReadiness, RowWarning, ShowtimeListPage, WarningDate, WarningMessage, WarningView,
 };
 
-const CODES: [&str; 12] = [
+const CODES: [&str; 13] = [
     "no_payment_method",
     "no_access_codes",
     "no_general_sale",
@@ -14,6 +14,7 @@ const CODES: [&str; 12] = [
     "no_email",
     "late_codes",
     "shared_shard",
+    "opening_clash",
     "above_payment_limit",
     "above_email_limit",
     "above_daily_email_limit",
@@ -48,7 +49,7 @@ fn all_warnings() -> Vec<WarningView> {
         view.message.misfit = misfit;
         view
     };
-    let mut all: Vec<_> = CODES[..10].iter().copied().map(warning).collect();
+    let mut all: Vec<_> = CODES[..11].iter().copied().map(warning).collect();
     all.push(with_advice("no_payment_method", "no_transfers", None));
     all.extend(TIMES.map(|(advice, misfit)| with_advice("timetable_conflict", advice, Some(misfit))));
     all
@@ -76,7 +77,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     });
 
     let list = copy_sample(samples, "organiser-evenings", "readiness-events").view::<ShowtimeListPage>();
-    for (row, codes) in list.rows.iter_mut().zip(CODES.chunks(4)) {
+    for (row, codes) in list.rows.iter_mut().zip(CODES.chunks(5)) {
         let warnings = codes.iter().map(|&code| RowWarning { code, date_count: 1, path: PATH.to_owned() });
         row.readiness = Some(RowReadiness {
             warnings: warnings.collect(),

@@ -3,6 +3,7 @@
 use super::warning::Risk;
 use vestibule_engine::{Gate, Method, Sale, SaleAudience, ShowtimeId};
 use vestibule_notifications::site_settings::bulk_emails_per_day;
+use vestibule_proto::v1::ClashCause;
 
 /// A queue with this many seats or people should have a shard of its own.
 const LARGE_SALE: u64 = 10_000;
@@ -62,6 +63,8 @@ pub(super) struct QueueFacts {
     pub(super) overdue_round: Option<u64>,
     pub(super) wants_own_shard: bool,
     pub(super) shares_shard: bool,
+    /// Why its opening competes with another large one.
+    pub(super) clash: Option<ClashCause>,
     /// One of the dates of a round.
     pub(super) date: Option<ShowtimeId>,
 }
@@ -99,6 +102,7 @@ pub(super) fn check_queue(queue: &QueueFacts, site: &SiteFacts) -> Vec<Risk> {
     if queue.shares_shard && (queue.wants_own_shard || is_large) {
         risks.push(Risk::SharedShard { date: queue.date });
     }
+    risks.extend(queue.clash.map(|cause| Risk::OpeningClash { cause }));
     if queue.is_ballot {
         let entries = u32::try_from(queue.entries).unwrap_or(u32::MAX);
         let daily_limit = site.bulk_emails_max().filter(|max| entries > *max);

@@ -10,6 +10,7 @@ use crate::common::time_zones;
 use crate::drand::{Chain, DrandSources};
 use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
+use crate::services::operations::OperationsService;
 use crate::services::passes::PassService;
 use crate::services::payments::PaymentService;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
@@ -25,10 +26,12 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{
-    GetGroupOccupancy, GetPromoCodes, GroupId, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus,
-    Sale, SaleAudience, SettingsView, ShowtimeId, ShowtimeSettings, Timestamp, TourId,
+    GetExpectedBuyers, GetGroupOccupancy, GetPromoCodes, GroupId, LARGE_SALE_BUYERS, Method, Millis, OrganisationId,
+    ProfileOf, QueueState, RoundStatus, Sale, SaleAudience, SettingsView, ShowtimeId, ShowtimeSettings, Timestamp,
+    TourId,
 };
 use vestibule_notifications::site_settings::{self, MAIL_PER_DAY, MAIL_PER_MINUTE};
+use vestibule_proto::v1::ClashCause;
 
 /// How long the result of asking drand for a recent round stands.
 const PROBE_TTL: Duration = Duration::from_secs(60);
@@ -42,6 +45,7 @@ const DRAW_GRACE: Millis = Millis::from_secs(10);
 /// The readiness check.
 pub(crate) struct ReadinessService {
     pub(in crate::services) ctx: Arc<Context>,
+    pub(in crate::services) operations: Arc<OperationsService>,
     pub(in crate::services) notifications: Arc<NotificationService>,
     pub(in crate::services) sales: Arc<SalesService>,
     pub(in crate::services) payments: Arc<PaymentService>,
@@ -259,9 +263,26 @@ impl ReadinessService {
             overdue_round: if is_undrawn { self.overdue_round(&sale) } else { None },
             wants_own_shard: occupancy.as_ref().and_then(|it| it.kept).is_some_and(|kept| kept.showtime == reserving),
             shares_shard: occupancy.is_some_and(|it| it.others > 0),
+            clash: if is_undrawn { self.find_clash(id, &sale, status).await? } else { None },
             date: status.tour().and_then(|tour| tour.dates.first()).map(|it| it.showtime),
             sale,
         })
+    }
+
+    /// Only a large opening can clash, so the checks of other sales need no answer from the nodes.
+    async fn find_clash(
+        &self,
+        id: ShowtimeId,
+        sale: &Sale,
+        status: &Status,
+    ) -> Result<Option<ClashCause>, ServiceError> {
+        let Some(at) = sale.opens_at.filter(|at| *at > self.ctx.clock.now()) else { return Ok(None) };
+        let expected = self.ctx.cluster.read(GetExpectedBuyers(vec![id])).await?;
+        let joined = status.sale.queue.waiting.max(status.entries());
+        if expected.into_values().fold(joined, u64::max) < LARGE_SALE_BUYERS {
+            return Ok(None);
+        }
+        self.operations.find_clash(id, at).boxed().await
     }
 
     fn overdue_round(&self, sale: &Sale) -> Option<u64> {

@@ -4,6 +4,7 @@ use crate::common::site::Site;
 use crate::services::sales::timetable::{Conflict, Slot};
 use vestibule_api::bodies::readiness::ReadinessItem;
 use vestibule_engine::{PHASES_MAX, ShowtimeId};
+use vestibule_proto::v1::ClashCause;
 
 /// What is wrong. Pages show the messages `ready-{code}` and `ready-{code}-next`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,6 +37,10 @@ pub(crate) enum Risk {
     SharedShard {
         /// For a round: one of its dates, whose settings reserve the capacity for the whole tour.
         date: Option<ShowtimeId>,
+    },
+    /// Another large sale opens at about the same time. It may be another organisation's, so nothing names it.
+    OpeningClash {
+        cause: ClashCause,
     },
     AbovePaymentLimit {
         rate: u32,
@@ -73,6 +78,7 @@ impl Risk {
             Self::NoEmail => "no_email",
             Self::LateCodes { .. } => "late_codes",
             Self::SharedShard { .. } => "shared_shard",
+            Self::OpeningClash { .. } => "opening_clash",
             Self::AbovePaymentLimit { .. } => "above_payment_limit",
             Self::AboveEmailLimit { .. } => "above_email_limit",
             Self::AboveDailyEmailLimit { .. } => "above_daily_email_limit",
@@ -85,6 +91,7 @@ impl Risk {
             | Self::BeaconUnreachable
             | Self::NoEmail
             | Self::AboveDailyEmailLimit { .. }
+            | Self::OpeningClash { .. }
             | Self::SharedShard { .. } => "operator",
             _ => "organiser",
         }
@@ -112,6 +119,12 @@ impl Risk {
             }
             Self::SharedShard { .. } => {
                 "this large sale shares its shard with others: add a shard, so that the organiser can use dedicated capacity".to_owned()
+            }
+            Self::OpeningClash { cause: ClashCause::SameGroup } => {
+                "another large sale opens within an hour in the same shard: add a shard for dedicated capacity, or have the organiser move the opening".to_owned()
+            }
+            Self::OpeningClash { cause: ClashCause::SameLeader } => {
+                "another large sale opens within an hour on the same node: add a node, or have the organiser move the opening".to_owned()
             }
             Self::AbovePaymentLimit { rate, max } => {
                 format!("the queue admits {rate} people a minute, and the provider takes {max} payments: lower the admission rate")
@@ -170,6 +183,10 @@ impl Warning {
             Risk::SharedShard { date: Some(date) } => page_of(date, "/sale#rush"),
             Risk::SharedShard { date: None } if id.is_round() => return None,
             Risk::SharedShard { date: None } => page("/sale#rush"),
+            Risk::OpeningClash { .. } => match id.tour() {
+                Some(tour) => format!("/organiser/tours/{tour}#opens-{id}"),
+                None => page("/sale#opens"),
+            },
             Risk::AbovePaymentLimit { .. } | Risk::AboveEmailLimit { .. } if self.is_draft => step("limits#rate"),
             Risk::AbovePaymentLimit { .. } | Risk::AboveEmailLimit { .. } => page("#rate"),
         })
