@@ -2,6 +2,7 @@
 
 use super::backup_status::BackupStatus;
 use super::readiness;
+use super::shard_usage::{describe_filling_shards, describe_full_shards};
 use crate::admin::cluster_admin::{POLL_INTERVAL, admin, utc};
 use crate::admin::rebalance::balance_json;
 use crate::cli::Nodes;
@@ -17,7 +18,7 @@ use vestibule_cluster::admin::{
     Admin, HealthIssue, LeaderReport, Overview, Processes, WaitingEmail, is_short_of_memory, voters,
 };
 use vestibule_cluster::node_health::{HealthReports, UNREACHABLE_MS};
-use vestibule_engine::{GroupId, LEVEL_SERVED_MIN, NodeRecord, NodeState, PlacementRecord, Timestamp};
+use vestibule_engine::{GroupId, GroupUsage, LEVEL_SERVED_MIN, NodeRecord, NodeState, PlacementRecord, Timestamp};
 use vestibule_proto::v1::{ClientProcess, GroupStatus, Move, StatusResponse};
 
 /// The maximum number of problems listed per kind, since every group may have one. The rest are only counted.
@@ -28,6 +29,9 @@ const ELECTION_GRACE: Duration = Duration::from_secs(1);
 
 /// Email that has waited for longer than this is a problem.
 const EMAIL_DELAY_MAX_SECONDS: u64 = 60;
+
+/// Nodes that support this level say how full the shards are.
+const GROUP_USAGE_LEVEL: u32 = 7;
 
 /// Everything that `status` shows.
 struct Status {
@@ -45,6 +49,8 @@ struct Status {
     paused: Vec<&'static str>,
     /// What would stop the upcoming sales. `None` if that could not be read.
     readiness: Option<Vec<ReadinessItem>>,
+    /// How full the shards are. `None` if that could not be read.
+    usage: Option<Vec<GroupUsage>>,
 }
 
 impl Status {
@@ -79,8 +85,13 @@ impl Status {
             }
             admin.expects_continuous_backup().await.map_err(|error| error.to_string())
         };
-        let (processes, email, (mut names, last_backup, paused), expects_backup) =
-            futures::join!(admin.processes(&overview), admin.waiting_email(&overview), stored, expects_backup);
+        let usage = async {
+            let can_answer =
+                overview.silence.is_none() && overview.answers().all(|it| it.level_max >= GROUP_USAGE_LEVEL);
+            if can_answer { admin.group_usage().await.ok() } else { None }
+        };
+        let (processes, email, (mut names, last_backup, paused), expects_backup, usage) =
+            futures::join!(admin.processes(&overview), admin.waiting_email(&overview), stored, expects_backup, usage);
         let backup = BackupStatus::new(expects_backup, &health);
         names.extend(processes.0.values().filter(|it| !it.name.is_empty()).map(|it| (it.node, it.name.clone())));
         Self {
@@ -95,6 +106,7 @@ impl Status {
             is_awaited,
             paused,
             readiness: None,
+            usage,
         }
     }
 
@@ -194,6 +206,7 @@ impl Status {
         if email.delay_seconds > EMAIL_DELAY_MAX_SECONDS && !self.paused.contains(&"email") {
             problems.push(format!("email has been waiting for {} s: check the relays", email.delay_seconds));
         }
+        problems.extend(self.usage.as_deref().and_then(describe_full_shards));
         if !self.is_awaited {
             problems.extend(self.backup.problem());
         }
@@ -257,6 +270,7 @@ impl Status {
             ));
         }
         notices.extend(overview.detours().into_iter().chain(self.outdated()));
+        notices.extend(self.usage.as_deref().and_then(describe_filling_shards));
         notices.extend(overview.balancing_notice().map(str::to_owned));
         notices.extend(overview.freeze_notices());
         notices.extend(overview.advice().iter().map(ToString::to_string));
@@ -415,6 +429,7 @@ fn status_json(whole: &Status) -> Value {
     };
     let process = |it: &ClientProcess| json!({ "role": it.role, "host": it.host, "instance": it.instance, "version": it.version, "levelMax": it.level_max });
     let placement = |record: &PlacementRecord| json!({ "group": record.group.0, "voters": voters(record) });
+    let usage = |it: &GroupUsage| json!({ "group": it.group.0, "used": it.used, "max": it.max });
     let moved = |it: &Move| json!({ "at": it.at, "group": it.group, "what": it.what, "why": it.why });
     json!({
         "nodes": overview.nodes.values().map(node).collect::<Vec<_>>(),
@@ -438,6 +453,7 @@ fn status_json(whole: &Status) -> Value {
             "relayStopped": whole.is_relay_stopped(), "delaySeconds": email.delay_seconds, "deadLetters": email.dead_letters,
         },
         "readiness": whole.readiness,
+        "groupUsage": whole.usage.as_ref().map(|all| all.iter().map(usage).collect::<Vec<_>>()),
         "slowness": health.notices(),
         "detours": overview.detours(),
         "advice": overview.advice().iter().map(ToString::to_string).collect::<Vec<_>>(),

@@ -9,6 +9,7 @@ mod readiness;
 mod reconcile;
 mod recover;
 pub(crate) mod restore;
+mod shard_usage;
 mod verify;
 
 use crate::admin::local_gateway::{with_gateway, with_retries};

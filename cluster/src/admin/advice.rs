@@ -1,11 +1,11 @@
 //! Recommendations for a working cluster, its balance in operators' words, and the history of replica and leader moves.
 
-use super::{Overview, voters};
+use super::{Admin, AdminError, Overview, STATUS_TIMEOUT, voters};
 use crate::ids::NodeId;
 use crate::placement::Zones;
 use std::collections::BTreeMap;
 use std::fmt;
-use vestibule_engine::{GroupId, NodeState};
+use vestibule_engine::{GetGroupUsage, GroupId, GroupUsage, NodeState};
 use vestibule_proto::v1::{BalanceState, Freeze, Move};
 
 /// A recommendation for operators. Its `Display` text says what to change.
@@ -70,6 +70,13 @@ impl fmt::Display for Advice {
                 write!(out, "node {node} has no zone, so it counts as a separate zone: see `--zone`")
             }
         }
+    }
+}
+
+impl Admin {
+    /// How much of its limit on showtimes each shard uses. Nodes of release 0.6 cannot answer this.
+    pub async fn group_usage(&self) -> Result<Vec<GroupUsage>, AdminError> {
+        self.read(GetGroupUsage, STATUS_TIMEOUT).await
     }
 }
 

@@ -278,8 +278,7 @@ impl ReadinessService {
     ) -> Result<Option<ClashCause>, ServiceError> {
         let Some(at) = sale.opens_at.filter(|at| *at > self.ctx.clock.now()) else { return Ok(None) };
         let expected = self.ctx.cluster.read(GetExpectedBuyers(vec![id])).await?;
-        let joined = status.sale.queue.waiting.max(status.entries());
-        if expected.into_values().fold(joined, u64::max) < LARGE_SALE_BUYERS {
+        if expected.into_values().fold(status.entries(), u64::max) < LARGE_SALE_BUYERS {
             return Ok(None);
         }
         self.operations.find_clash(id, at).boxed().await
