@@ -26,6 +26,7 @@ mod openapi_fuzz;
 mod operator;
 mod organisations;
 mod proxy;
+mod rebalance;
 mod reference;
 mod rehearsal;
 mod relay;

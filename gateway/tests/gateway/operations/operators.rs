@@ -8,6 +8,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{GroupId, LeaseSink, ShardCommand};
 use vestibule_gateway::{Who, rights};
+use vestibule_proto::v1::{Balance, BalanceState, Freeze, GroupWeight, NodeShare};
 
 fn world(nodes: u64, may_change: bool) -> World {
     World::new().with_public_url(ORIGIN).with_nodes(nodes, may_change)
@@ -182,6 +183,69 @@ async fn node_is_drained_and_reactivated() {
     assert!(admin.page.contains("there is no node 77"), "{}", admin.page.html);
 }
 
+/// Node 4 has nothing yet, g2 is too large, and the other nodes are frozen until 09:05.
+fn freeze(world: &World) {
+    let share = |node| NodeShare { node, weight: if node == 4 { 0 } else { 400 }, share: 300 };
+    *world.cluster.balance.lock() = Some(Balance {
+        state: BalanceState::Frozen.into(),
+        nodes: (1..=4).map(share).collect(),
+        oversized: vec![GroupWeight { group: 2, weight: 400 << 20, memory_bytes: 400 << 20 }],
+        freezes: vec![Freeze { group: 1, nodes: vec![1, 2, 3], until: 1_795_165_500_000 }],
+        clashes: Vec::new(),
+    });
+}
+
+fn is_frozen(world: &World) -> bool {
+    world.cluster.balance.lock().as_ref().is_some_and(|balance| !balance.freezes.is_empty())
+}
+
+#[tokio::test(start_paused = true)]
+async fn shares_oversized_shard_and_freeze_are_shown_and_are_no_problem() {
+    let world = world(4, true);
+    freeze(&world);
+    let body = get_cluster(&world).await;
+    let freezes = json!([{"group": 1, "nodes": [1, 2, 3], "until": "2026-11-20T09:05:00Z"}]);
+    assert_eq!(body["balance"], json!({"state": "frozen", "oversizedGroups": [2], "freezes": freezes}));
+    assert_eq!([0, 3].map(|node| body["nodes"][node]["sharePercent"].as_u64()), [Some(133), Some(0)]);
+    assert_eq!((&body["groups"][2]["memoryBytes"], &body["troubles"]), (&json!(400 << 20), &json!([])));
+
+    let mut admin = signed_in(&world).await;
+    for text in [
+        "All systems are healthy",
+        ">133%<",
+        ">0%<",
+        ">400 MiB<",
+        "g2 is too large for a better balance",
+        "nothing moves to or from nodes 1, 2 and 3",
+        "value=\"ignore-freeze\"",
+    ] {
+        assert!(admin.page.contains(text), "{text}: {}", admin.page.html);
+    }
+    admin.submit("/cluster", &[("rebalance", "1")]).await.expect(200, "cluster");
+    assert!(is_frozen(&world));
+    admin.submit("/cluster", &[("rebalance", "ignore-freeze")]).await.expect(200, "cluster");
+    assert!(!is_frozen(&world) && !admin.page.contains("nothing moves"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn freeze_ends_only_on_request_and_only_for_an_accepted_change() {
+    let world = world(4, true);
+    let token = world.gateway.admin_token().await.unwrap();
+    let planned = world.ok(&token, "POST /admin/rebalance", Value::Null).await;
+    assert_eq!(planned, json!({"groups": [{"id": 2, "wanted": [1, 2, 4]}], "leftOut": []}));
+    for call in ["POST /admin/rebalance", "POST /admin/nodes/4/drain", "DELETE /admin/nodes/4"] {
+        freeze(&world);
+        world.ok(&token, call, Value::Null).await;
+        assert!(is_frozen(&world), "{call}");
+        world.ok(&token, &format!("{call}?ignoreFreeze=true"), Value::Null).await;
+        assert!(!is_frozen(&world), "{call}");
+    }
+    freeze(&world);
+    assert_eq!(world.result(&token, "POST /admin/nodes/3/drain?ignoreFreeze=true").await, "too_few_nodes");
+    assert_eq!(world.result(&token, "POST /admin/rebalance?ignoreFreeze=maybe").await, "malformed_request");
+    assert!(is_frozen(&world));
+}
+
 #[tokio::test(start_paused = true)]
 async fn invalid_change_is_refused_with_reason() {
     let world = world(3, true);
@@ -223,6 +287,8 @@ async fn read_only_gateway_suggests_cli_command() {
     let refused = world.post("/admin/nodes/4/drain").token(&token).send().await;
     assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "only_operators"));
     assert_eq!(refused.json()["command"], "vestibule ctl drain 4");
+    let refused = world.post("/admin/rebalance?ignoreFreeze=true").token(&token).send().await;
+    assert_eq!(refused.json()["command"], "vestibule ctl rebalance --ignore-freeze");
     admin.submit("/cluster", &[("drain", "4")]).await.expect(403, "cluster");
     assert!(admin.page.contains("vestibule ctl drain 4"));
     assert_eq!(get_cluster(&world).await["nodes"][3]["state"], "active");

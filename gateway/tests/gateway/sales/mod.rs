@@ -13,6 +13,7 @@ mod dedicated_groups;
 mod drafts;
 mod list_conflicts;
 mod long_runs;
+mod opening_clashes;
 mod organisers;
 mod readiness;
 mod readiness_links;

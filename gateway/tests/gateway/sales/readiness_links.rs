@@ -37,7 +37,7 @@ async fn save_account(it: &Performance) {
 }
 
 /// Follows the link of each warning, and finds its anchor. Returns the codes with their anchors.
-async fn follow_links(world: &World, id: &str) -> Vec<String> {
+pub(super) async fn follow_links(world: &World, id: &str) -> Vec<String> {
     let report = world.ok(&world.organizer().await, &format!("GET /showtimes/{id}/readiness"), Value::Null).await;
     let mut staff = signed_in(world, ORGANISATION).await;
     let mut found = Vec::new();

@@ -71,6 +71,8 @@ pub struct LocalCluster {
     pub behind: AtomicBool,
     /// Nodes that do not answer.
     pub unreachable_nodes: Mutex<BTreeSet<u64>>,
+    /// What the directory's leader reports. `None` stands for a controller that has not finished a round.
+    pub balance: Mutex<Option<vestibule_proto::v1::Balance>>,
     /// Unreachable groups. Each request to one waits for its full timeout.
     pub unreachable_groups: Mutex<BTreeSet<GroupId>>,
     /// The number of requests to unreachable groups.
@@ -138,6 +140,7 @@ impl LocalCluster {
             latency: Mutex::default(),
             query_latency: Mutex::default(),
             unreachable_nodes: Mutex::default(),
+            balance: Mutex::new(Some(vestibule_proto::v1::Balance::default())),
             unreachable_groups: Mutex::default(),
             unanswered_requests: AtomicU64::new(0),
             reach: Mutex::default(),

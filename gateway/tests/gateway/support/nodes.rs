@@ -7,7 +7,9 @@ use std::time::Duration;
 use vestibule_cluster::admin::{Admin, Nodes};
 use vestibule_cluster::seams::Clock;
 use vestibule_engine::{DirectoryCommand, Envelope, GroupId, NodeNumber, RegisterNode, SetPlacement, StateMachine};
-use vestibule_proto::v1::{Follower, GroupStatus, Member, StatusResponse};
+use vestibule_proto::v1::{
+    Follower, GroupStatus, Member, PlannedPlacement, RebalanceRequest, RebalanceResponse, StatusResponse,
+};
 
 /// The number of groups, including the directory.
 const GROUPS: u32 = 3;
@@ -65,6 +67,7 @@ impl LocalCluster {
             voters: VOTERS.to_vec(),
             followers: followers.map(follower).collect(),
             level: vestibule_engine::LEVEL_MAX,
+            memory_bytes: u64::from(group) * (200 << 20),
             ..GroupStatus::default()
         }
     }
@@ -85,6 +88,7 @@ impl Nodes for LocalCluster {
             };
             let groups = (0..GROUPS).filter(|_| VOTERS.contains(&node));
             let member = |node| Member { node, address: address(node), state: "active".to_owned() };
+            let is_controller = self.group_status(GroupId::DIRECTORY.0, node).leader == node;
             Ok(StatusResponse {
                 node,
                 cluster: "test".to_owned(),
@@ -96,10 +100,29 @@ impl Nodes for LocalCluster {
                 version: "1.4.0".to_owned(),
                 disk_free_bytes: 138_000_000_000,
                 disk_size_bytes: 200_000_000_000,
+                balance: if is_controller { self.balance.lock().clone() } else { None },
                 ..StatusResponse::default()
             })
         }
         .boxed()
+    }
+
+    /// Plans to move g2 to node 4, and moves nothing.
+    fn rebalance<'a>(
+        &'a self,
+        _: &'a str,
+        request: RebalanceRequest,
+        _: Duration,
+    ) -> BoxFuture<'a, Result<RebalanceResponse, String>> {
+        let mut balance = self.balance.lock();
+        if request.lift_freezes
+            && let Some(balance) = &mut *balance
+        {
+            balance.freezes.clear();
+        }
+        let plan = Vec::from_iter(request.with_plan.then(|| PlannedPlacement { group: 2, voters: vec![1, 2, 4] }));
+        let response = RebalanceResponse { balance: balance.clone(), plan, left_out: Vec::new() };
+        async { Ok(response) }.boxed()
     }
 
     fn name<'a>(&'a self, _: &'a str) -> BoxFuture<'a, Result<String, String>> {
