@@ -4,10 +4,12 @@
 //! reconciles the nodes. A leadership transfer is the exception: the leader executes it at once. `health` compares the
 //! nodes' reports with the desired state, `advice` suggests improvements, and `nodes` calls individual nodes.
 //! `bootstrap` initialises a cluster and admits named nodes, `redundancy` says which nodes may stop, and `processes`
-//! covers gateways, relays and upgrades. `diagnosis` names cut links and slow nodes.
+//! covers gateways, relays and upgrades. `diagnosis` names cut links and slow nodes, and `balance` asks the controller to
+//! balance the nodes.
 
 mod advice;
 mod backup;
+mod balance;
 mod bootstrap;
 mod diagnosis;
 mod health;
@@ -16,6 +18,7 @@ mod processes;
 mod redundancy;
 
 pub use advice::Advice;
+pub use balance::{PlannedPlacement, Rebalanced};
 pub use health::{HealthIssue, LeaderReport, is_short_of_memory, voters};
 pub use nodes::Nodes;
 pub use processes::{Processes, WaitingEmail};
@@ -23,7 +26,6 @@ pub use processes::{Processes, WaitingEmail};
 use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};
 use crate::ids::NodeId;
 use crate::placement::REPLICAS;
-use crate::placement::{Voters, Zones};
 use crate::reach::Isolation;
 use crate::seams::IdSource;
 use futures::future::{join, join_all};
@@ -32,9 +34,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_engine::{
-    Directory, DirectoryCommand, Envelope, GetGroupPlan, GetGroups, GetNodes, GetPlacements, GroupId, GroupPlan,
-    LEVEL_SERVED_MIN, Level, NodeNumber, NodeRecord, NodeState, Outcome, PlacementRecord, PlanGroups, Refusal,
-    RegisterNode, RequestId, RetireNode, RoutedQuery, SetNodeState, SetPlacement,
+    Directory, DirectoryCommand, Envelope, GetGroupPlan, GetNodes, GetPlacements, GroupId, GroupPlan, LEVEL_SERVED_MIN,
+    Level, NodeNumber, NodeRecord, NodeState, Outcome, PlacementRecord, PlanGroups, Refusal, RegisterNode, RequestId,
+    RetireNode, RoutedQuery, SetNodeState,
 };
 use vestibule_proto::v1;
 
@@ -99,20 +101,23 @@ pub struct Overview {
     pub silence: Option<String>,
 }
 
+impl Overview {
+    /// The address at which the leader of a group has answered.
+    fn leader_address(&self, group: GroupId) -> Option<&str> {
+        let led = self.reports.iter().filter_map(|(address, report)| {
+            let report = report.as_ref().ok()?;
+            let status = report.groups.iter().find(|status| status.group == group.0)?;
+            (status.leader == report.node).then_some((status.term, address.as_str()))
+        });
+        led.max().map(|(_, address)| address)
+    }
+}
+
 /// The client for cluster administration.
 #[derive(Clone)]
 pub struct Admin {
     cluster: Arc<dyn Nodes>,
     ids: Arc<dyn IdSource>,
-}
-
-/// The result of [`Admin::rebalance`].
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Rebalanced {
-    /// The placements that were changed.
-    pub changed: Vec<PlacementRecord>,
-    /// Active nodes that got no replicas, because they did not respond or their disks are full.
-    pub left_out: BTreeSet<NodeId>,
 }
 
 impl Admin {
@@ -327,39 +332,6 @@ impl Admin {
         self.node(record.node.0).await
     }
 
-    /// Spreads the groups evenly over the active nodes that are reachable and have free disk space.
-    pub async fn rebalance(&self) -> Result<Rebalanced, AdminError> {
-        let nodes = self.nodes().await?;
-        let active: BTreeSet<NodeId> =
-            nodes.values().filter(|node| node.state == NodeState::Active).map(|node| node.node.0).collect();
-        let placements = self.placements().await?;
-        let reports = self.overview().await.reports;
-        let reports: Vec<_> = reports.into_iter().filter_map(|(_, report)| report.ok()).collect();
-        let wanted: Voters = placements
-            .iter()
-            .map(|(group, placement)| (*group, placement.voters.iter().map(|voter| voter.0).collect()))
-            .collect();
-        let mut changed = Vec::new();
-        let open = reports.iter().filter(|report| !report.disk_full).map(|report| report.node);
-        let open: BTreeSet<NodeId> = open.filter(|node| active.contains(node)).collect();
-        let formed = self.read(GetGroups, TIMEOUT).await?;
-        // Skip unformed groups, which must keep their initial placement.
-        let wanted = wanted.into_iter().filter(|(group, _)| group.0 as usize <= formed.len()).collect();
-        for (group, voters) in Zones::of(&reports).balance(&wanted, &active, &open) {
-            if !voters.is_subset(&active) {
-                return Err(AdminError::Failed(format!("too few active nodes to place {group} on")));
-            }
-            let voters: Vec<NodeNumber> = voters.into_iter().map(NodeNumber).collect();
-            let expected_version = placements.get(&group).map(|placement| placement.version);
-            let request = SetPlacement { group, voters: voters.clone(), expected_version };
-            match self.propose_to_directory(DirectoryCommand::SetPlacement(request)).await? {
-                Outcome::Stored { version } => changed.push(PlacementRecord { group, voters, version }),
-                other => return Err(AdminError::Failed(format!("unexpected outcome: {other:?}"))),
-            }
-        }
-        Ok(Rebalanced { changed, left_out: active.difference(&open).copied().collect() })
-    }
-
     /// The current and the planned number of groups, and the groups reserved for high-demand sales.
     pub async fn group_plan(&self) -> Result<GroupPlan, AdminError> {
         self.read(GetGroupPlan, TIMEOUT).await
@@ -373,12 +345,7 @@ impl Admin {
     /// Transfers the leadership of a group to a node. Returns once that node leads.
     pub async fn transfer(&self, group: GroupId, to: NodeId) -> Result<(), AdminError> {
         let overview = self.overview().await;
-        let led = overview.reports.iter().filter_map(|(address, report)| {
-            let report = report.as_ref().ok()?;
-            let status = report.groups.iter().find(|status| status.group == group.0)?;
-            (status.leader == report.node).then_some((status.term, address))
-        });
-        let Some((_, address)) = led.max() else {
+        let Some(address) = overview.leader_address(group) else {
             return Err(AdminError::Failed(format!("{group} has no leader that is reachable")));
         };
         self.cluster.hand_over(address, group, to, TIMEOUT).await.map_err(AdminError::Failed)

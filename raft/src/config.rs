@@ -76,9 +76,13 @@ pub struct NodeOptions {
     pub version: Version,
     /// The node's failure domain, such as a rack, room or region. Each group is spread over as many zones as possible.
     pub zone: Option<String>,
-    /// The rebalancing freeze: for this long before and after a sale's announced opening, the controller moves nothing
-    /// unless a node fails.
-    pub calm: Duration,
+    /// The rebalancing freeze: for this long before and after a large opening, the controller moves nothing to or from
+    /// the nodes of its shard, unless a node fails.
+    pub freeze_window: Duration,
+    /// The controller balances the nodes once none has come or gone for this long.
+    pub rebalance_after: Duration,
+    /// The minimum weight of a replica in bytes, so that small and empty shards are spread by their number.
+    pub weight_min: u64,
     /// Showtimes and orders that are unchanged for this long are compressed.
     pub pack_after: Duration,
     /// The node's stable name. Its certificate then binds to the name instead of the id.
@@ -96,12 +100,13 @@ pub struct NodeOptions {
 
 impl Default for NodeOptions {
     fn default() -> Self {
-        let calm = Duration::from_secs(5 * 60);
         Self {
             meter: Arc::new(Unmeasured),
             version: Version::default(),
             zone: None,
-            calm,
+            freeze_window: Duration::from_secs(5 * 60),
+            rebalance_after: Duration::from_secs(15),
+            weight_min: 8 << 20,
             pack_after: crate::state::COMPRESS_AFTER,
             name: None,
             init_plan: None,

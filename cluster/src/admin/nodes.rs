@@ -9,6 +9,7 @@ use crate::wire::{SYNC_KEY, with_level};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use std::time::Duration;
+use tonic::transport::Channel;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_client::AccessClient;
@@ -33,6 +34,14 @@ pub trait Nodes: Cluster {
         to: NodeId,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>>;
+
+    /// Sends an operator's request to the controller on the node at `address`, which leads the directory.
+    fn rebalance<'a>(
+        &'a self,
+        address: &'a str,
+        request: v1::RebalanceRequest,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<v1::RebalanceResponse, String>>;
 
     /// Whether the node at `address` completes a write to its disk in time.
     fn can_sync<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, bool> {
@@ -66,15 +75,15 @@ pub trait Nodes: Cluster {
 
 const UNSUPPORTED: &str = "the node runs an older release";
 
-/// Calls the operations service of the node at `address`.
-async fn call_operations<T, F: Future<Output = Result<tonic::Response<T>, tonic::Status>>>(
+/// Calls the node at `address`.
+async fn call_node<T, F: Future<Output = Result<tonic::Response<T>, tonic::Status>>>(
     cluster: &GrpcCluster,
     address: &str,
     timeout: Duration,
-    call: impl FnOnce(OperationsClient<tonic::transport::Channel>) -> F,
+    call: impl FnOnce(Channel) -> F,
 ) -> Result<T, String> {
     let channel = cluster.connector().channel(address).map_err(|error| error.to_string())?;
-    match tokio::time::timeout(timeout, call(OperationsClient::new(channel))).await {
+    match tokio::time::timeout(timeout, call(channel)).await {
         Ok(Ok(response)) => Ok(response.into_inner()),
         Ok(Err(status)) if status.code() == tonic::Code::Unimplemented => Err(UNSUPPORTED.to_owned()),
         Ok(Err(status)) => Err(describe_error(status)),
@@ -132,13 +141,24 @@ impl Nodes for GrpcCluster {
         self.transfer_leader(address, group, to, timeout).map(|answer| answer.map_err(describe_error)).boxed()
     }
 
+    fn rebalance<'a>(
+        &'a self,
+        address: &'a str,
+        request: v1::RebalanceRequest,
+        timeout: Duration,
+    ) -> BoxFuture<'a, Result<v1::RebalanceResponse, String>> {
+        let call = move |channel: Channel| async move { AccessClient::new(channel).rebalance(request).await };
+        call_node(self, address, timeout, call).boxed()
+    }
+
     fn describe<'a>(
         &'a self,
         address: &'a str,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<v1::NodeDescription, String>> {
-        let call = |mut client: OperationsClient<_>| async move { client.describe(v1::DescribeRequest {}).await };
-        call_operations(self, address, timeout, call).boxed()
+        let call =
+            |channel: Channel| async move { OperationsClient::new(channel).describe(v1::DescribeRequest {}).await };
+        call_node(self, address, timeout, call).boxed()
     }
 
     fn init<'a>(
@@ -147,7 +167,7 @@ impl Nodes for GrpcCluster {
         plan: v1::InitPlan,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>> {
-        let call = |mut client: OperationsClient<_>| async move { client.init(plan).await };
-        call_operations(self, address, timeout, call).map(|answer| answer.map(drop)).boxed()
+        let call = |channel: Channel| async move { OperationsClient::new(channel).init(plan).await };
+        call_node(self, address, timeout, call).map(|answer| answer.map(drop)).boxed()
     }
 }

@@ -151,6 +151,13 @@ impl Access for FakeNode {
         Err(Status::unimplemented("not served by this stand-in"))
     }
 
+    async fn rebalance(
+        &self,
+        _request: Request<v1::RebalanceRequest>,
+    ) -> Result<Response<v1::RebalanceResponse>, Status> {
+        Err(Status::unimplemented("not served by this stand-in"))
+    }
+
     async fn transfer_leader(
         &self,
         _request: Request<v1::HandOverRequest>,

@@ -5,8 +5,8 @@
 //! unwanted leader ──transfer──▶ voter ──change──▶ not a member ──drop──▶ no replica
 //! ```
 //!
-//! At most [`MOVES_MAX`] groups change their membership at a time, one step each. Changes are deferred around the
-//! opening of a sale.
+//! At most [`MOVES_MAX`] groups change their membership at a time, one step each. A freeze defers the changes that
+//! involve the nodes of a large opening.
 
 use super::healing;
 use super::leaders::next_transfer;
@@ -18,7 +18,7 @@ use vestibule_engine::{GroupId, LEVEL_SERVED_MIN, Level, NodeState};
 use vestibule_proto::v1;
 
 /// The maximum number of groups that may change their members at the same time.
-const MOVES_MAX: usize = 2;
+pub(super) const MOVES_MAX: usize = 2;
 
 /// A step of the controller.
 #[derive(Debug, Clone, PartialEq)]
@@ -76,6 +76,8 @@ impl std::fmt::Display for Step {
 pub(crate) struct Decision {
     pub(crate) steps: Vec<Step>,
     pub(crate) obstacles: Vec<String>,
+    /// What the moves that are under way wait for. That is normal, unless it lasts.
+    pub(crate) under_way: Vec<String>,
 }
 
 /// Decides on the next steps. `may_place` says whether groups without a placement may get one now.
@@ -83,7 +85,6 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
     let mut decision = Decision::default();
     plan_placements(view, may_place, &mut decision);
     let mut moving = 0;
-    let mut is_held_back = false;
     for (id, group) in &view.groups {
         if group.desired_voters.is_empty() {
             continue;
@@ -95,10 +96,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
         if moving < MOVES_MAX || *id == GroupId::DIRECTORY {
             match next_move(view, *id, group, led) {
                 NextMove::Settled => {}
-                NextMove::Step(step) if is_frozen(view, *id, group, led, &step) => {
-                    is_held_back = true;
-                    continue;
-                }
+                NextMove::Step(step) if is_frozen(view, *id, group, &step) => continue,
                 NextMove::Step(step) => {
                     moving += 1;
                     decision.steps.push(step);
@@ -106,7 +104,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
                 }
                 NextMove::InProgress(reason) => {
                     moving += 1;
-                    decision.obstacles.push(reason);
+                    decision.under_way.push(reason);
                     continue;
                 }
                 // A blocked group does not count as moving, so other groups can move meanwhile.
@@ -122,21 +120,10 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
     if decision.steps.iter().all(|step| matches!(step, Step::Drop { .. })) {
         decision.steps.extend(next_transfer(view).map(|(group, leader, to)| Step::Transfer { group, leader, to }));
     }
-    if let Some((group, left)) = view.freeze.filter(|_| is_held_back) {
-        let minutes = left.as_secs() / 60 + 1;
-        decision
-            .obstacles
-            .push(format!("rebalancing is frozen for {minutes} min more, around the opening of a sale in {group}"));
-    }
     decision.steps.extend(plan_group_activation(view));
     plan_node_removals(view, &mut decision);
     plan_level_upgrades(view, &mut decision);
     decision
-}
-
-fn desired_voters(view: &View) -> Voters {
-    let placed = view.groups.iter().filter(|(_, group)| !group.desired_voters.is_empty());
-    placed.map(|(id, group)| (*id, group.desired_voters.clone())).collect()
 }
 
 fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
@@ -144,7 +131,7 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
     if active.is_empty() {
         return;
     }
-    let mut wanted = desired_voters(view);
+    let mut planner = view.planner();
     let open = view.placement_candidates();
     let mut changes = Voters::new();
     if may_place {
@@ -158,24 +145,24 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
             // A restored group has its data on its first voters, which may not have answered yet.
             let is_new = view.is_planned(*id) || !view.zones.is_empty() && group.hosts.is_empty() && open == active;
             let voters = there.unwrap_or_else(|| match is_new {
-                true => view.zones.voters(&wanted, &open),
+                true => planner.new_voters(*id),
                 false => placement::first_voters(*id, &open),
             });
-            wanted.insert(*id, voters.clone());
+            planner.place(*id, voters.clone());
             changes.insert(*id, voters);
         }
     }
-    let mut moved = view.zones.repair(&wanted, &active, &open);
+    let mut moved = planner.repair();
     moved.retain(|id, _| healing::may_move(view, *id));
     if moved.is_empty() && changes.is_empty() {
-        moved = healing::replace_dead_voters(view, &wanted, MOVES_MAX);
+        moved = healing::replace_dead_voters(view, MOVES_MAX);
     }
-    if moved.is_empty() && changes.is_empty() && view.freeze.is_none() {
-        moved = match view.is_rebalance_due {
-            true => view.zones.balance(&wanted, &active, &open),
-            false => view.zones.spread(&wanted, &open),
+    if moved.is_empty() && changes.is_empty() {
+        moved = planner.spread();
+        let is_frozen = |id: &GroupId, voters: &BTreeSet<NodeId>| {
+            voters.union(&view.groups[id].desired_voters).any(|node| view.is_frozen(*node))
         };
-        moved.retain(|id, _| !view.is_planned(*id));
+        moved.retain(|id, voters| !view.is_planned(*id) && healing::may_move(view, *id) && !is_frozen(id, voters));
     }
     changes.extend(moved);
     for (id, group) in &view.groups {
@@ -307,9 +294,11 @@ fn change_members(
     }
     if let Some(node) = leaving.first() {
         if *node == leader {
-            let heir =
-                led.voters.intersection(&group.desired_voters).find(|heir| can_vote(heir) && led.has_caught_up(**heir));
-            return match heir {
+            let heirs = led.voters.intersection(&group.desired_voters);
+            let heirs = heirs.filter(|heir| can_vote(heir) && led.has_caught_up(**heir));
+            return match heirs.min_by_key(|heir| view.is_frozen(**heir)) {
+                // A freeze protects all heirs, so first add the new voter, which can then take over.
+                Some(heir) if view.is_frozen(*heir) && ready.is_some_and(|node| !view.is_frozen(*node)) => set(voters),
                 Some(heir) => NextMove::Step(Step::Transfer { group: id, leader, to: *heir }),
                 // The leader is the only voter that is wanted, so first add the new one.
                 None if ready.is_some() => set(voters),
@@ -332,29 +321,23 @@ fn drop_orphaned_replicas(view: &View, id: GroupId, group: &ObservedGroup, led: 
     if id == GroupId::DIRECTORY || !is_settled {
         return;
     }
-    let strangers = group
-        .hosts
-        .keys()
-        .filter(|node| view.is_reachable(**node) && !led.voters.contains(node) && !led.learners.contains(node));
-    for node in strangers {
-        if view.is_disk_full(*node) {
+    for node in view.orphans(group) {
+        if view.is_disk_full(node) {
             // Deleting a checkpoint writes to the store, which a full disk cannot take.
             decision
                 .obstacles
                 .push(format!("{id} waits for room on the disk of node {node}, which must remove its replica"));
         } else {
-            decision.steps.push(Step::Drop { group: id, on: *node, seen: led.membership });
+            decision.steps.push(Step::Drop { group: id, on: node, seen: led.membership });
         }
     }
 }
 
-/// Whether the rebalancing freeze around a sale's opening delays this step. Steps that keep a group safe are exempt.
-fn is_frozen(view: &View, id: GroupId, group: &ObservedGroup, led: &LeaderView, step: &Step) -> bool {
-    let is_lost = |node: &NodeId| view.is_unhealthy(*node) || group.hosts.get(node) != Some(&true);
-    let is_needed = led.is_joint || led.voters.len() < group.desired_voters.len() || led.voters.iter().any(is_lost);
+/// Whether a freeze delays this step.
+fn is_frozen(view: &View, id: GroupId, group: &ObservedGroup, step: &Step) -> bool {
     // A joining node gains a replica of the directory, and a leaving node loses it.
     let is_joining = id == GroupId::DIRECTORY && matches!(step, Step::AddLearner { .. } | Step::RemoveLearner { .. });
-    view.freeze.is_some() && !is_needed && !is_joining
+    view.is_move_frozen(group) && !is_joining
 }
 
 /// Activates planned groups in order, stopping at the first that is not formed or not at the directory's level.
@@ -393,8 +376,7 @@ fn plan_node_removals(view: &View, decision: &mut Decision) {
 ///
 /// Nothing sells below [`LEVEL_SERVED_MIN`], so that raise waits for no hold, no client and no silent node.
 fn plan_level_upgrades(view: &View, decision: &mut Decision) {
-    let led = |group: GroupId| view.groups.get(&group).and_then(|group| group.leader_view.as_ref());
-    let directory = led(GroupId::DIRECTORY).map_or(1, |directory| directory.level);
+    let directory = view.leader_view(GroupId::DIRECTORY).map_or(1, |directory| directory.level);
     if directory < LEVEL_SERVED_MIN
         && let Some((node, _)) = view.nodes.iter().find(|(_, node)| node.is_outdated)
     {
@@ -410,7 +392,7 @@ fn plan_level_upgrades(view: &View, decision: &mut Decision) {
             _ if view.is_planned(group) => directory,
             _ => supported.min(directory),
         };
-        if let Some(led) = led(group).filter(|led| led.level < to || !led.has_history) {
+        if let Some(led) = view.leader_view(group).filter(|led| led.level < to || !led.has_history) {
             decision.steps.push(Step::Raise { group, to: to.max(led.level) });
         }
     }

@@ -14,31 +14,24 @@ fn may_heal(view: &View) -> bool {
 
 /// Swaps one dead voter each in groups that have a leader, so that at most `moves_max` groups are moving. A group keeps
 /// its dead voter unless another node has room, so its number of voters never falls.
-pub(super) fn replace_dead_voters(view: &View, wanted: &Voters, moves_max: usize) -> Voters {
+pub(super) fn replace_dead_voters(view: &View, moves_max: usize) -> Voters {
     let mut changes = Voters::new();
     if !view.nodes.values().any(|node| node.is_dead) || !may_heal(view) {
         return changes;
     }
     let active = view.active();
-    let mut open = view.placement_candidates();
-    let mut wanted = wanted.clone();
-    open.retain(|node| !view.nodes[node].is_low_on_memory);
-    let is_moving = |group: &&ObservedGroup| {
-        group.leader_view.as_ref().is_some_and(|led| led.voters != group.desired_voters)
-            && group.desired_voters.iter().all(|node| view.is_reachable(*node))
-    };
-    let room = moves_max.saturating_sub(view.groups.values().filter(is_moving).count());
+    let mut planner = view.planner();
+    let room = moves_max.saturating_sub(view.moving_groups().filter(|group| !view.is_move_frozen(group)).count());
     for (id, group) in view.groups.iter().filter(|(id, group)| group.leader_view.is_some() && !view.is_planned(**id)) {
         let mut voters = group.desired_voters.clone();
         let Some(dead) = voters.iter().copied().find(|node| view.is_dead(*node)) else { continue };
         voters.remove(&dead);
         if changes.len() < room
             && voters.is_subset(&active)
-            && !open.is_subset(&voters)
-            && let Some(substitute) = view.zones.substitute(&wanted, &open, &voters)
+            && let Some(substitute) = planner.substitute(*id, &voters, |node| !node.is_low_on_memory)
         {
             voters.insert(substitute);
-            wanted.insert(*id, voters.clone());
+            planner.place(*id, voters.clone());
             changes.insert(*id, voters);
         }
     }

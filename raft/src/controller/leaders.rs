@@ -1,15 +1,15 @@
 //! Leader balancing: chooses the next leadership transfer.
 //!
-//! Busy groups are balanced by CPU cost. The others are balanced by count, since any of them may become busy next.
-//! Neither rule undoes the other's transfers.
+//! Large sales that open together get different leaders. Apart from that, busy groups are balanced by CPU cost. The
+//! others are balanced by count, since any of them may become busy next. No rule undoes another's transfers.
 
 use super::view::{ObservedGroup, View};
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 
-/// The CPU cost at which a group counts as busy, in microseconds per second: 5 % of a core.
-const BUSY_COST_MIN: u64 = 50_000;
+/// The CPU cost at which a group counts as busy, in microseconds per second: 1 % of a core.
+pub(super) const BUSY_COST_MIN: u64 = 10_000;
 /// The assumed cost of a group reserved for a high-demand sale, so that two such groups get different leaders before
 /// they open.
 const RESERVED_GROUP_COST: u64 = 1_000_000;
@@ -21,6 +21,8 @@ enum Gain {
     GroupCount(usize),
     /// The other busy groups cost this much less on the target node.
     Cost(u64),
+    /// The target node leads this many fewer of the group's rivals.
+    Rivals(usize),
     /// The current leader is not eligible to lead.
     IneligibleLeader(std::cmp::Reverse<LeaderLoad>),
 }
@@ -51,22 +53,36 @@ pub(super) fn leader_loads(view: &View) -> BTreeMap<NodeId, LeaderLoad> {
     burdens
 }
 
+/// How many of a group's rivals a node leads.
+pub(super) fn rivals_led(view: &View, group: &ObservedGroup, node: NodeId) -> usize {
+    let led = group.rivals.iter().filter_map(|rival| view.leader_view(*rival));
+    led.filter(|led| led.leader == node).count()
+}
+
 /// Returns the next transfer as `(group, from, to)`.
 pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
     let burdens = &leader_loads(view);
     let settled = view.groups.iter().filter_map(|(id, group)| {
         let led = group.leader_view.as_ref()?;
-        let may_move = view.freeze.is_none() && !view.has_slow_disks || view.is_unhealthy(led.leader);
+        let may_move = !view.has_slow_disks || view.is_unhealthy(led.leader);
         (!led.is_joint && led.voters == group.desired_voters && may_move).then_some((*id, group, led))
     });
     let transfers = settled.flat_map(|(id, group, led)| {
-        let heirs = led.voters.iter().filter(|to| **to != led.leader && view.may_lead(**to) && led.has_caught_up(**to));
-        heirs.filter_map(move |to| {
-            let gain = match burdens.get(&led.leader).filter(|_| view.may_lead(led.leader)) {
-                Some(from) => gain(group, *from, burdens[to])?,
-                None => Gain::IneligibleLeader(std::cmp::Reverse(burdens[to])),
+        let from = led.leader;
+        let heirs = led.voters.iter().filter(move |to| **to != from && view.may_lead(**to) && led.has_caught_up(**to));
+        heirs.filter_map(move |&to| {
+            let gain = if view.may_lead(from) {
+                match rivals_led(view, group, from).checked_sub(rivals_led(view, group, to))? {
+                    0 => gain(group, burdens[&from], burdens[&to])?,
+                    fewer => Gain::Rivals(fewer),
+                }
+            } else {
+                Gain::IneligibleLeader(std::cmp::Reverse(burdens[&to]))
             };
-            Some((gain, (id, led.leader, *to)))
+            // Separating two large sales before they open is what a freeze is for.
+            let is_preparation = matches!(gain, Gain::Rivals(_)) && !view.openings.is_in_rush(id);
+            let is_frozen = (view.is_frozen(from) || view.is_frozen(to)) && !is_preparation && !view.is_unhealthy(from);
+            (!is_frozen).then_some((gain, (id, from, to)))
         })
     });
     // Break ties by taking the first, so that the decision is deterministic.
@@ -79,7 +95,7 @@ fn gain(group: &ObservedGroup, from: LeaderLoad, to: LeaderLoad) -> Option<Gain>
     match busy_cost(group) {
         Some(cost) => (from.cost - cost)
             .checked_sub(to.cost)
-            .filter(|gain| *gain >= BUSY_COST_MIN.max(to.cost / 2))
+            .filter(|gain| *gain >= BUSY_COST_MIN.max((cost + to.cost) / 6))
             .map(Gain::Cost),
         None => {
             let gain_min = if to.groups == 0 { 2 } else { 3 };

@@ -1,9 +1,9 @@
-//! Decides which nodes count as dead. The timers are in memory, so a new leader starts them again, which only delays a
-//! replacement.
+//! Decides which nodes count as dead, and when the nodes are stable enough for balancing. The timers are in memory, so
+//! a new leader starts them again, which only delays a move.
 
 use super::view::View;
 use crate::types::NodeId;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
 
@@ -11,18 +11,25 @@ use tokio::time::Instant;
 pub(super) struct Liveness {
     /// Since when neither the controller nor any leader has heard from each node.
     silent_since: BTreeMap<NodeId, Instant>,
-    /// When each node last counted as dead or was silent afterwards, until it has its share of replicas again.
+    /// When each node last counted as dead or was silent afterwards, until it may have replicas again.
     replaced: BTreeMap<NodeId, Instant>,
+    /// The active nodes that are not silent, and since when they have been the same.
+    present: BTreeSet<NodeId>,
+    stable_since: Option<Instant>,
+    /// Whether an operator has asked for balancing, and it has not finished yet.
+    is_requested: bool,
 }
 
 impl Liveness {
     /// Updates the timers, and marks the nodes in `view` that have been silent for `timeout`.
-    pub(super) fn update(&mut self, view: &mut View, now: Instant, timeout: Duration) {
+    pub(super) fn mark_dead(&mut self, view: &mut View, now: Instant, timeout: Duration) {
         let members = view.members();
-        self.replaced.retain(|node, _| members.contains(node));
+        // A node must be stable for as long again, or a flapping one would keep replicas moving.
+        self.replaced.retain(|node, seen| members.contains(node) && now.duration_since(*seen) < timeout);
         for (id, node) in view.nodes.iter_mut().filter(|(id, _)| members.contains(id)) {
             if node.is_reachable || node.is_heard {
                 self.silent_since.remove(id);
+                node.is_on_probation = self.replaced.contains_key(id);
                 continue;
             }
             node.is_dead = now.duration_since(*self.silent_since.entry(*id).or_insert(now)) >= timeout;
@@ -30,13 +37,28 @@ impl Liveness {
                 self.replaced.insert(*id, now);
             }
         }
-        // A node must be stable for as long again, or a flapping one would keep replicas moving.
-        let has_returned = self.replaced.values().any(|seen| now.duration_since(*seen) >= timeout);
-        view.is_rebalance_due = has_returned && view.freeze.is_none();
     }
 
-    /// Records that the nodes that are back have their share of replicas.
-    pub(super) fn record_rebalanced(&mut self, now: Instant, timeout: Duration) {
-        self.replaced.retain(|_, seen| now.duration_since(*seen) < timeout);
+    /// Lets `view` be balanced if no node has come or gone for `delay`, so that nodes which join together are planned
+    /// for together.
+    pub(super) fn mark_stable(&mut self, view: &mut View, now: Instant, delay: Duration) {
+        let mut present = view.active();
+        present.retain(|node| view.is_reachable(*node) || view.nodes[node].is_heard);
+        if present != self.present {
+            self.present = present;
+            self.stable_since = None;
+        }
+        view.may_balance = now.duration_since(*self.stable_since.get_or_insert(now)) >= delay || self.is_requested;
+    }
+
+    /// Makes balancing start at once, and include the nodes that have only just returned.
+    pub(super) fn request_balancing(&mut self) {
+        self.is_requested = true;
+        self.replaced.clear();
+    }
+
+    /// Ends an operator's request.
+    pub(super) fn record_settled(&mut self) {
+        self.is_requested = false;
     }
 }

@@ -1,21 +1,24 @@
 //! The controller: reconciles groups and nodes with the desired state in the directory.
 //!
 //! The controller runs on every node, but acts only on the directory's leader. Each round fetches all nodes' status,
-//! compares it with the directory ([`view`]), chooses a few steps ([`decide`], [`leaders`]) and executes them. No
-//! important state is kept between rounds, so the directory's next leader can continue.
+//! compares it with the directory ([`view`]), chooses a few steps ([`decide`], [`leaders`], [`balancing`]) and
+//! executes them. No important state is kept between rounds, so the directory's next leader can continue.
 
+mod balancing;
 mod decide;
 mod healing;
 mod leaders;
 mod liveness;
+mod openings;
 mod reasons;
 mod unfinished;
 mod view;
+mod weights;
 
 use crate::group::Group;
 use crate::group::Groups;
 use crate::group::leadership::LeadershipWatch;
-use crate::host::access_service::ControllerStatus;
+use crate::host::access_service::{ControllerHandle, ControllerStatus, RebalanceCall};
 use crate::host::desired_placement::{ask_local, read_desired_placement, read_group_plan};
 use crate::peers::Peers;
 use crate::seams::Clock;
@@ -27,18 +30,19 @@ use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::watch;
+use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 use unfinished::UnfinishedShowtimes;
 use vestibule_cluster::succession::inherit;
 use vestibule_cluster::{Cluster, GrpcCluster, Position, ProposeError};
 use vestibule_engine::{
-    ActivateShowtime, CreateShowtime, Directory, DirectoryCommand, Envelope, GetProvisioning, GetScheduledHours,
-    GetVenueSeatMap, GroupId, KeepAccessible, Level, NodeNumber, NodeState, Outcome, RaiseLevel, Reply, SetGroups,
-    SetNodeState, SetPlacement, Shard, ShardCommand, ShowtimeRecord, codec,
+    ActivateShowtime, CreateShowtime, Directory, DirectoryCommand, Envelope, GetExpectedBuyers, GetProvisioning,
+    GetScheduledHours, GetVenueSeatMap, GroupId, KeepAccessible, Level, NodeNumber, NodeState, Outcome, RaiseLevel,
+    Reply, SetGroups, SetNodeState, SetPlacement, Shard, ShardCommand, ShowtimeId, ShowtimeRecord, Timestamp, codec,
 };
-use vestibule_proto::v1;
+use vestibule_proto::v1::{self, BalanceState};
 use view::View;
+use weights::Weights;
 
 /// How long to wait for the next round if there was nothing to do.
 const IDLE_INTERVAL: Duration = Duration::from_millis(500);
@@ -52,6 +56,10 @@ const FOLLOWER_PAUSE: Duration = Duration::from_secs(1);
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 /// After this long without a step, obstacles no longer count as work in progress.
 const STALLED_AFTER: Duration = Duration::from_secs(10);
+/// A move that waits for the same thing for this long is reported as an obstacle.
+const STUCK_AFTER: Duration = Duration::from_secs(600);
+/// The maximum number of operators' requests that wait for the next round.
+const CALLS_MAX: usize = 16;
 /// How long the first placement waits for founding nodes that do not answer.
 const FIRST_PLACEMENT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the directory or a group may take to answer.
@@ -68,8 +76,12 @@ pub(crate) struct Settings {
     pub(crate) group_count: u32,
     /// How long a showtime may stay unfinished before the controller finishes it.
     pub(crate) showtime_timeout: Duration,
-    /// The rebalancing freeze before and after a sale's opening.
+    /// The rebalancing freeze before and after a large opening.
     pub(crate) freeze_window: Duration,
+    /// How long the nodes must be stable before the controller balances them.
+    pub(crate) rebalance_after: Duration,
+    /// The minimum weight of a replica, in bytes.
+    pub(crate) weight_min: u64,
     /// How long a node must be silent before its replicas are rebuilt elsewhere.
     pub(crate) replace_dead_after: Option<Duration>,
 }
@@ -88,6 +100,11 @@ pub(crate) struct Controller {
     /// How many rounds in a row had nothing to do.
     idle_rounds: u32,
     liveness: Liveness,
+    weights: Weights,
+    /// The sales whose freezes an operator has lifted, and when those would have ended.
+    lifted: BTreeMap<ShowtimeId, Timestamp>,
+    /// Since when the controller has had each of its reasons for waiting.
+    waiting_since: BTreeMap<String, Instant>,
     /// When the controller last took a step or saw its obstacles change.
     progressed_at: Instant,
 }
@@ -98,38 +115,46 @@ const OBSTACLES_LOGGED_MAX: usize = 8;
 const MOVE_HISTORY_LEN: usize = 20;
 
 impl Controller {
-    /// Returns a controller that calls groups through `cluster`, and the channel with its status for operators.
-    pub(crate) fn new(
+    /// Returns the task of a controller that calls groups through `cluster`, and the handle for operators.
+    pub(crate) fn start(
         settings: Settings,
         groups: Arc<Groups>,
         peers: Arc<Peers>,
         clock: Arc<dyn Clock>,
         cluster: Arc<GrpcCluster>,
-    ) -> (Self, watch::Receiver<ControllerStatus>) {
-        let (notes, seen) = watch::channel(ControllerStatus::default());
-        (
-            Self {
-                settings,
-                groups,
-                peers,
-                clock,
-                cluster,
-                notes,
-                leading_since: None,
-                unfinished: UnfinishedShowtimes::default(),
-                idle_rounds: 0,
-                liveness: Liveness::default(),
-                progressed_at: Instant::now(),
-            },
-            seen,
-        )
+    ) -> (impl Future<Output = ()> + Send + 'static, ControllerHandle) {
+        let (notes, status) = watch::channel(ControllerStatus::default());
+        let (calls, incoming) = mpsc::channel(CALLS_MAX);
+        let controller = Self {
+            settings,
+            groups,
+            peers,
+            clock,
+            cluster,
+            notes,
+            leading_since: None,
+            unfinished: UnfinishedShowtimes::default(),
+            idle_rounds: 0,
+            liveness: Liveness::default(),
+            weights: Weights::default(),
+            lifted: BTreeMap::new(),
+            waiting_since: BTreeMap::new(),
+            progressed_at: Instant::now(),
+        };
+        (controller.run(incoming), ControllerHandle { status, calls })
     }
 
-    /// Runs the reconciliation loop, which acts only while this node leads the directory.
-    pub(crate) async fn run(mut self) {
+    /// Runs the reconciliation loop, which acts only while this node leads the directory. An operator's call starts a
+    /// round at once.
+    async fn run(mut self, mut incoming: mpsc::Receiver<RebalanceCall>) {
+        let mut calls = Vec::new();
         loop {
-            let pause = self.run_round().await;
-            self.wait_for_next_round(pause).await;
+            let pause = self.run_round(std::mem::take(&mut calls)).await;
+            tokio::select! {
+                biased;
+                1.. = incoming.recv_many(&mut calls, CALLS_MAX) => {}
+                () = self.wait_for_next_round(pause) => {}
+            }
         }
     }
 
@@ -153,22 +178,26 @@ impl Controller {
         }
     }
 
-    /// Runs one round. Returns how long to wait before the next.
-    async fn run_round(&mut self) -> Duration {
+    /// Runs one round. Returns how long to wait before the next. A call that the round cannot answer is dropped, which
+    /// tells its operator to ask again.
+    async fn run_round(&mut self, calls: Vec<RebalanceCall>) -> Duration {
         let directory = self.groups.get(GroupId::DIRECTORY).ok().filter(|directory| directory.is_leader());
         let Some(directory) = directory else {
             self.leading_since = None;
             self.unfinished.clear();
             self.liveness = Liveness::default();
-            self.notes.send_modify(|notes| notes.obstacles.clear());
+            self.weights = Weights::default();
+            self.waiting_since.clear();
+            self.notes.send_modify(|notes| {
+                notes.obstacles.clear();
+                notes.balance = None;
+            });
             return BUSY_INTERVAL;
         };
         let leading_since = *self.leading_since.get_or_insert_with(Instant::now);
-        let mut view = self.observe(&directory).await;
+        let Some(mut view) = self.observe(&directory).await else { return IDLE_INTERVAL };
         let now = Instant::now();
-        if let Some(timeout) = self.settings.replace_dead_after {
-            self.liveness.update(&mut view, now, timeout);
-        }
+        self.add_history(&mut view, now, &calls);
         if view.group_count == 0 {
             let command =
                 DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: self.settings.group_count });
@@ -178,38 +207,91 @@ impl Controller {
         let everyone_is_here = self.settings.founders.iter().all(|peer| view.nodes.contains_key(peer));
         let everyone_answers = self.settings.founders.iter().all(|peer| view.is_reachable(*peer));
         let may_place = everyone_answers || leading_since.elapsed() > FIRST_PLACEMENT_TIMEOUT;
-        let Decision { steps, obstacles } = decide::decide(&view, may_place);
-        if let Some(timeout) = self.settings.replace_dead_after.filter(|_| view.is_rebalance_due && steps.is_empty()) {
-            self.liveness.record_rebalanced(now, timeout);
+        let Decision { mut steps, obstacles, under_way } = decide::decide(&view, may_place);
+        let state = if steps.iter().any(|step| matches!(step, Step::Place { .. })) {
+            BalanceState::Moving
+        } else {
+            let balancing = balancing::plan(&view);
+            steps.extend(balancing.steps);
+            balancing.state
+        };
+        if state == BalanceState::Settled {
+            self.liveness.record_settled();
         }
-        if !steps.is_empty() || self.notes.borrow().obstacles != obstacles {
+        self.publish_balance(&view, state, calls);
+        let is_waiting = !obstacles.is_empty() || !under_way.is_empty();
+        self.publish_obstacles(now, obstacles, under_way);
+        if !steps.is_empty() {
             self.progressed_at = now;
         }
-        // Poll less often around a sale's opening, when the nodes are busy, and while an obstacle lasts.
+        // Poll less often during a freeze, when the nodes are busy, and while a wait lasts.
         let is_stalled = now.duration_since(self.progressed_at) > STALLED_AFTER;
-        let is_idle = steps.is_empty() && (obstacles.is_empty() || view.freeze.is_some() || is_stalled);
-        self.notes.send_if_modified(|ControllerStatus { obstacles: known, .. }| {
-            let is_news = *known != obstacles;
-            let new: Vec<&String> = obstacles.iter().filter(|obstacle| !known.contains(obstacle)).collect();
-            for obstacle in new.iter().take(OBSTACLES_LOGGED_MAX) {
-                tracing::info!(event = "controller_waiting", obstacle, "the controller is waiting");
-            }
-            if new.len() > OBSTACLES_LOGGED_MAX {
-                tracing::info!(
-                    event = "controller_reasons_omitted",
-                    count = new.len() - OBSTACLES_LOGGED_MAX,
-                    "the controller is waiting for further reasons, not logged"
-                );
-            }
-            *known = obstacles;
-            is_news
-        });
+        let is_idle = steps.is_empty() && (!is_waiting || state == BalanceState::Frozen || is_stalled);
         join_all(steps.into_iter().map(|step| self.execute_step(&view, step))).await;
         let tried = self.finish_next_showtime(&directory, &view).await;
         if is_idle && everyone_is_here && !tried { IDLE_INTERVAL } else { BUSY_INTERVAL }
     }
 
-    async fn observe(&self, directory: &Group) -> View {
+    /// Adds what the controller remembers of earlier rounds to `view`, after taking note of the operators' requests.
+    fn add_history(&mut self, view: &mut View, now: Instant, calls: &[RebalanceCall]) {
+        if calls.iter().any(|call| call.request.start) {
+            self.liveness.request_balancing();
+        }
+        if let Some(timeout) = self.settings.replace_dead_after {
+            self.liveness.mark_dead(view, now, timeout);
+        }
+        self.liveness.mark_stable(view, now, self.settings.rebalance_after);
+        self.weights.update(view, now, self.settings.weight_min);
+
+        let window = self.settings.freeze_window;
+        let time = view.openings.now();
+        self.lifted.retain(|_, until| *until > time);
+        if calls.iter().any(|call| call.request.lift_freezes) {
+            self.lifted.extend(view.openings.within(window).map(|it| (it.showtime, it.freeze_end(window))));
+        }
+        view.freeze(window, &self.lifted);
+    }
+
+    /// Puts the balance into this node's status, and answers the operators who have asked for it.
+    fn publish_balance(&self, view: &View, state: BalanceState, calls: Vec<RebalanceCall>) {
+        let balance = balancing::report(view, state);
+        for RebalanceCall { request, response } in calls {
+            let plan = if request.with_plan { balancing::forecast(view) } else { Vec::new() };
+            let left_out = view.active().difference(&view.placement_candidates()).copied().collect();
+            // The operator may have stopped waiting.
+            let _ = response.send(v1::RebalanceResponse { balance: Some(balance.clone()), plan, left_out });
+        }
+        self.notes.send_modify(|notes| notes.balance = Some(balance));
+    }
+
+    /// Logs new reasons for waiting, and puts the obstacles into this node's status. A move that has been under way for
+    /// too long is an obstacle too.
+    fn publish_obstacles(&mut self, now: Instant, mut obstacles: Vec<String>, under_way: Vec<String>) {
+        let known = std::mem::take(&mut self.waiting_since);
+        let reasons = obstacles.iter().chain(&under_way);
+        self.waiting_since =
+            reasons.map(|reason| (reason.clone(), known.get(reason).copied().unwrap_or(now))).collect();
+        if !self.waiting_since.keys().eq(known.keys()) {
+            self.progressed_at = now;
+        }
+        let new: Vec<&String> = self.waiting_since.keys().filter(|reason| !known.contains_key(*reason)).collect();
+        for obstacle in new.iter().take(OBSTACLES_LOGGED_MAX) {
+            tracing::info!(event = "controller_waiting", obstacle, "the controller is waiting");
+        }
+        if new.len() > OBSTACLES_LOGGED_MAX {
+            tracing::info!(
+                event = "controller_reasons_omitted",
+                count = new.len() - OBSTACLES_LOGGED_MAX,
+                "the controller is waiting for further reasons, not logged"
+            );
+        }
+        let is_stuck = |reason: &String| now.duration_since(self.waiting_since[reason]) > STUCK_AFTER;
+        obstacles.extend(under_way.into_iter().filter(is_stuck));
+        self.notes.send_modify(|notes| notes.obstacles = obstacles);
+    }
+
+    /// `None` if the directory cannot be read.
+    async fn observe(&self, directory: &Group) -> Option<View> {
         let desired = read_desired_placement(&directory.state);
         let directory_applied = directory.state.progress().next_index.saturating_sub(1);
         let plan = read_group_plan(&directory.state);
@@ -219,8 +301,10 @@ impl Controller {
             Some((id, self.peers.status(id).await?))
         });
         let reports: BTreeMap<NodeId, v1::StatusResponse> = join_all(asked).await.into_iter().flatten().collect();
-        View::new(desired, &reports, &plan, directory_applied, (self.clock.now(), self.settings.freeze_window))
-            .with_health(&self.peers.health.reports())
+        let now = self.clock.now();
+        let view = View::new(desired, &reports, &plan, directory_applied, now);
+        let expected = ask_local(&directory.state, GetExpectedBuyers(view.scheduled_sales()))?;
+        Some(view.with_demand(now, &expected).with_health(&self.peers.health.reports()))
     }
 
     /// [`FINISH_TIMEOUT`], with the time that slow disks and links need.

@@ -1,7 +1,7 @@
 //! Explains the controller's moves to operators.
 
 use super::decide::Step;
-use super::leaders::{busy_cost, leader_loads};
+use super::leaders::{busy_cost, leader_loads, rivals_led};
 use super::view::View;
 use crate::types::NodeId;
 use std::collections::BTreeSet;
@@ -41,6 +41,9 @@ fn explain_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Optio
     Some(explain_node_state(view, from).unwrap_or_else(|| match busy_cost(group) {
         _ if view.is_unhealthy(from) => format!("node {from} has trouble with its disk, network, clock or certificate"),
         _ if !group.desired_voters.contains(&from) => format!("node {from} leaves the group"),
+        _ if rivals_led(view, group, from) > rivals_led(view, group, to) => {
+            format!("node {from} leads another large sale that opens at about the same time")
+        }
         Some(_) if leads_kept() => {
             format!("node {from} leads a group reserved for a high-demand sale, and another busy or reserved group")
         }
@@ -66,7 +69,20 @@ fn explain_voter_change(view: &View, id: GroupId, voters: &BTreeSet<NodeId>) -> 
     let why = before.difference(wanted).find_map(|node| explain_node_state(view, *node)).unwrap_or_else(|| match () {
         () if before.len() < wanted.len() => "it had too few replicas".to_owned(),
         () if view.zones.count(wanted) > view.zones.count(before) => "it had two replicas in one zone".to_owned(),
-        () => "the groups are being spread evenly over the nodes".to_owned(),
+        () => explain_balancing(view, id, before.difference(wanted).next().copied()),
     });
     Some((what, why))
+}
+
+/// The reason why balancing takes a group from a node.
+fn explain_balancing(view: &View, id: GroupId, from: Option<NodeId>) -> String {
+    let Some(from) = from else { return "its placement was changed".to_owned() };
+    let is_there = |rival| view.groups.get(rival).is_some_and(|rival| rival.desired_voters.contains(&from));
+    if view.nodes.get(&from).is_some_and(|node| node.is_low_on_memory) {
+        format!("node {from} is low on memory")
+    } else if view.groups[&id].rivals.iter().any(is_there) {
+        format!("node {from} has another large sale that opens at about the same time")
+    } else {
+        format!("node {from} carried more than its share")
+    }
 }

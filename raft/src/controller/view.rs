@@ -1,5 +1,6 @@
 //! The controller's view of the cluster: the directory's placements and the nodes' reports.
 
+use super::openings::{Freeze, Opening, Openings};
 use crate::host::desired_placement::DesiredPlacement;
 use crate::host::step_down::{can_lead, is_memory_spent};
 use crate::host::steps::LAG_MAX;
@@ -7,8 +8,8 @@ use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_cluster::node_health::HealthReports;
-use vestibule_cluster::placement::Zones;
-use vestibule_engine::{GroupId, GroupPlan, LEVEL_SERVED_MIN, Level, NodeState, Timestamp};
+use vestibule_cluster::placement::{GroupFacts, NodeFacts, Planner, Zones};
+use vestibule_engine::{GroupId, GroupPlan, LEVEL_SERVED_MIN, Level, NodeState, ShowtimeId, Timestamp};
 use vestibule_proto::v1;
 
 /// A node as the controller sees it.
@@ -23,8 +24,13 @@ pub(crate) struct ObservedNode {
     pub(crate) is_heard: bool,
     /// Whether the node has been silent for so long that its replicas are rebuilt elsewhere.
     pub(crate) is_dead: bool,
-    /// Whether it lacks the memory for a dead node's replicas.
+    /// Whether it was dead until recently, so that balancing gives it no replicas yet.
+    pub(crate) is_on_probation: bool,
+    /// Whether it has warned of its memory. It then gives data away, and takes none unless an operator removes a node.
     pub(crate) is_low_on_memory: bool,
+    /// Its memory in use and its limit in bytes, or 0 if they are unknown.
+    pub(crate) memory_used: u64,
+    pub(crate) memory_limit: u64,
     /// Whether the node's directory replica is as recent as the controller's.
     pub(crate) is_current: bool,
     /// Whether the node may lead: its clock is in sync, its certificate is valid, its disk is not full, and it is
@@ -59,8 +65,8 @@ pub(crate) struct LeaderView {
     pub(crate) matched: BTreeMap<NodeId, u64>,
     /// The current CPU cost of its commands, in microseconds per second.
     pub(crate) cost: u64,
-    /// The announced sale opening closest to the current time.
-    pub(crate) opening: Option<Timestamp>,
+    /// Its recent and coming openings.
+    pub(crate) openings: Vec<v1::Opening>,
 }
 
 /// A leader has heard from a follower if it answered within this many milliseconds.
@@ -87,6 +93,12 @@ pub(crate) struct ObservedGroup {
     pub(crate) memberships: BTreeMap<NodeId, BTreeSet<NodeId>>,
     /// Whether the group is reserved for a high-demand sale.
     pub(crate) is_reserved: bool,
+    /// The memory of its largest replica, in bytes.
+    pub(crate) memory: u64,
+    /// The [weight](super::weights) of each replica.
+    pub(crate) weight: u64,
+    /// The groups whose large sales open at about the same time as one of its own.
+    pub(crate) rivals: BTreeSet<GroupId>,
 }
 
 /// Everything that the controller bases its decisions on.
@@ -97,12 +109,12 @@ pub(crate) struct View {
     /// The number of shard groups that get showtimes. Groups with higher ids are only planned.
     pub(crate) group_count: u32,
     pub(crate) zones: Zones,
-    /// The group whose sale opening causes a rebalancing freeze, and the freeze's remaining time.
-    pub(crate) freeze: Option<(GroupId, Duration)>,
+    pub(crate) openings: Openings,
+    pub(crate) freezes: Vec<Freeze>,
     /// The last entry of the directory that this node has applied.
     pub(crate) directory_applied: u64,
-    /// Whether a node whose replicas were rebuilt elsewhere is back, and should get its share again.
-    pub(crate) is_rebalance_due: bool,
+    /// Whether the nodes have been stable for a while, or an operator has asked for balancing.
+    pub(crate) may_balance: bool,
     /// Whether most disks are so slow that a leadership transfer interrupts sales.
     pub(crate) has_slow_disks: bool,
 }
@@ -114,7 +126,7 @@ impl View {
         reports: &BTreeMap<NodeId, v1::StatusResponse>,
         plan: &GroupPlan,
         directory_applied: u64,
-        (now, calm): (Timestamp, Duration),
+        now: Timestamp,
     ) -> Self {
         let led = reports.values().flat_map(|report| report.groups.iter().filter(|it| it.leader == report.node));
         let followers = led.flat_map(|status| &status.followers);
@@ -128,6 +140,9 @@ impl View {
                 is_reachable: report.is_some(),
                 is_heard: heard.contains(&record.node.0),
                 is_dead: false,
+                is_on_probation: false,
+                memory_used: report.map_or(0, |report| report.memory_used_bytes),
+                memory_limit: report.map_or(0, |report| report.memory_limit_bytes),
                 is_low_on_memory: report.is_some_and(|report| report.memory() > v1::MemoryState::Enough),
                 is_current: report.is_some_and(|report| directory_applied_index(report) >= Some(directory_applied)),
                 is_memory_spent: report.is_some_and(is_memory_spent),
@@ -153,6 +168,7 @@ impl View {
             for status in &report.groups {
                 let group = groups.entry(GroupId(status.group)).or_default();
                 group.hosts.insert(*node, status.is_formed);
+                group.memory = group.memory.max(status.memory_bytes);
                 let is_planned = status.group > plan.count;
                 if is_planned && status.is_formed && (status.term == 0 || !status.voters.is_empty()) {
                     group.memberships.insert(*node, status.voters.iter().copied().collect());
@@ -177,14 +193,31 @@ impl View {
                 }
             }
         }
-        let calm_left = |(id, group): (&GroupId, &ObservedGroup)| {
-            let opening = group.leader_view.as_ref()?.opening?;
-            let apart = Duration::from_millis(opening.0.abs_diff(now.0));
-            (apart < calm).then(|| (*id, if opening > now { calm + apart } else { calm - apart }))
-        };
-        let calm = groups.iter().filter_map(calm_left).max_by_key(|(_, left)| *left);
         let zones = Zones::of(reports.values());
-        Self { nodes, groups, group_count: plan.count, zones, freeze: calm, directory_applied, ..Self::default() }
+        Self { nodes, groups, group_count: plan.count, zones, directory_applied, ..Self::default() }
+    }
+
+    /// The sales whose openings the leaders report.
+    pub(crate) fn scheduled_sales(&self) -> Vec<ShowtimeId> {
+        self.reported_openings().map(|opening| ShowtimeId(opening.showtime)).collect()
+    }
+
+    fn reported_openings(&self) -> impl Iterator<Item = &v1::Opening> {
+        self.groups.values().filter_map(|group| group.leader_view.as_ref()).flat_map(|led| &led.openings)
+    }
+
+    /// Adds the buyers that the directory expects for each of [`Self::scheduled_sales`].
+    pub(crate) fn with_demand(mut self, now: Timestamp, expected: &BTreeMap<ShowtimeId, u64>) -> Self {
+        let opening = |it: &v1::Opening| {
+            let showtime = ShowtimeId(it.showtime);
+            let buyers = expected.get(&showtime).map_or(it.joined, |expected| it.joined.max(*expected));
+            Opening { at: Timestamp(it.at), showtime, buyers }
+        };
+        self.openings = Openings::new(now, self.reported_openings().map(opening).collect());
+        for (id, rivals) in self.openings.rivals() {
+            self.groups.entry(id).and_modify(|group| group.rivals = rivals);
+        }
+        self
     }
 
     /// Adds the nodes' own measurements.
@@ -195,6 +228,79 @@ impl View {
         self.has_slow_disks =
             2 * health.nodes.values().filter(|it| it.sync_ms > it.heartbeat_ms).count() > health.nodes.len();
         self
+    }
+
+    /// A model of the cluster for planning placements.
+    pub(crate) fn planner(&self) -> Planner {
+        let facts = |node: &ObservedNode| NodeFacts {
+            is_reachable: node.is_reachable,
+            is_disk_full: node.is_disk_full,
+            is_low_on_memory: node.is_low_on_memory,
+            memory_used: node.memory_used,
+            memory_limit: node.memory_limit,
+        };
+        let mut nodes: BTreeMap<NodeId, NodeFacts> =
+            self.active().into_iter().map(|id| (id, facts(&self.nodes[&id]))).collect();
+        let mut groups = BTreeMap::new();
+        for (id, group) in &self.groups {
+            let arriving = group.leader_view.iter().flat_map(|led| group.desired_voters.difference(&led.voters));
+            for node in arriving {
+                nodes.entry(*node).and_modify(|node| node.memory_used += group.memory);
+            }
+            let voters = group.desired_voters.clone();
+            let rivals = group.rivals.clone();
+            groups.insert(*id, GroupFacts { voters, weight: group.weight, memory: group.memory, rivals });
+        }
+        Planner::new(self.zones.clone(), nodes, groups)
+    }
+
+    /// The groups that are not on their desired nodes yet, except those that wait for a silent node.
+    pub(crate) fn moving_groups(&self) -> impl Iterator<Item = &ObservedGroup> {
+        self.groups.values().filter(|group| {
+            group.leader_view.as_ref().is_some_and(|led| led.voters != group.desired_voters)
+                && group.desired_voters.iter().all(|node| self.is_reachable(*node))
+        })
+    }
+
+    /// The reachable nodes that still have a replica of a group, although they are no longer its members.
+    pub(crate) fn orphans<'a>(&'a self, group: &'a ObservedGroup) -> impl Iterator<Item = NodeId> + 'a {
+        group.leader_view.iter().flat_map(move |led| {
+            let is_member = move |node: &NodeId| {
+                led.voters.contains(node) || led.learners.contains(node) || group.desired_voters.contains(node)
+            };
+            group.hosts.keys().copied().filter(move |node| self.is_reachable(*node) && !is_member(node))
+        })
+    }
+
+    /// Freezes the nodes of each large opening within `window`, unless an operator has `lifted` that sale's freeze.
+    pub(crate) fn freeze(&mut self, window: Duration, lifted: &BTreeMap<ShowtimeId, Timestamp>) {
+        let mut freezes = BTreeMap::new();
+        for opening in self.openings.within(window).filter(|opening| !lifted.contains_key(&opening.showtime)) {
+            let group = opening.showtime.group();
+            if let Some(led) = self.leader_view(group) {
+                freezes.insert(group, Freeze { group, nodes: led.voters.clone(), until: opening.freeze_end(window) });
+            }
+        }
+        self.freezes = freezes.into_values().collect();
+    }
+
+    pub(crate) fn leader_view(&self, group: GroupId) -> Option<&LeaderView> {
+        self.groups.get(&group)?.leader_view.as_ref()
+    }
+
+    /// Whether a freeze protects this node.
+    pub(crate) fn is_frozen(&self, node: NodeId) -> bool {
+        self.freezes.iter().any(|freeze| freeze.nodes.contains(&node))
+    }
+
+    /// Whether a freeze delays a group's move, because it protects the leader or a node that joins or leaves. A move
+    /// that keeps the group safe is exempt.
+    pub(crate) fn is_move_frozen(&self, group: &ObservedGroup) -> bool {
+        let Some(led) = &group.leader_view else { return false };
+        let is_lost = |node: &NodeId| self.is_unhealthy(*node) || group.hosts.get(node) != Some(&true);
+        let is_needed = led.is_joint || led.voters.len() < group.desired_voters.len() || led.voters.iter().any(is_lost);
+        let mut involved = led.voters.symmetric_difference(&group.desired_voters).chain([&led.leader]);
+        !is_needed && involved.any(|node| self.is_frozen(*node))
     }
 
     /// Whether a group is planned but not yet activated for showtimes.
@@ -279,7 +385,7 @@ fn parse_leader_view(leader: NodeId, status: &v1::GroupStatus) -> Option<LeaderV
         has_history: status.history != 0,
         matched,
         cost: status.cost_micros,
-        opening: status.opening.map(Timestamp),
+        openings: status.openings.clone(),
     })
 }
 
@@ -308,20 +414,5 @@ mod tests {
         let view = View::new(DesiredPlacement::default(), &reports, &GroupPlan::default(), 0, Default::default());
         let led = view.groups[&GroupId(1)].leader_view.as_ref().expect("the group has a leader");
         assert_eq!([1, 2, 3].map(|node| led.has_caught_up(node)), [true, true, false]);
-    }
-
-    #[test]
-    fn freeze_covers_both_sides_of_an_opening() {
-        let left = |minute: u64| {
-            let membership = Some(v1::LogId::default());
-            let groups =
-                vec![v1::GroupStatus { group: 1, leader: 1, membership, opening: Some(600_000), ..Default::default() }];
-            let reports = [(1, v1::StatusResponse { node: 1, groups, ..Default::default() })].into();
-            let time = (Timestamp(minute * 60_000), Duration::from_secs(300));
-            let plan = GroupPlan { count: 1, ..GroupPlan::default() };
-            let view = View::new(DesiredPlacement::default(), &reports, &plan, 0, time);
-            view.freeze.map(|(_, left)| left.as_secs() / 60)
-        };
-        assert_eq!([5, 6, 10, 14, 15].map(left), [None, Some(9), Some(5), Some(1), None]);
     }
 }

@@ -32,7 +32,7 @@ use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, Streaming};
 use vestibule_cluster::tls::seconds_left;
 use vestibule_cluster::wire::{LEVEL_KEY, level_of, unpack_requests};
-use vestibule_engine::{GroupId, Level, Timestamp};
+use vestibule_engine::{GroupId, Level, ScheduledOpening, Timestamp};
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::Access;
 use vestibule_proto::v1::batch_access_server::BatchAccess;
@@ -49,6 +49,8 @@ const BACKUP_TIMEOUT: Duration = Duration::from_secs(30);
 const PINNED_PAUSE: Duration = Duration::from_millis(50);
 /// How long a test of the disk may take. Callers usually give up sooner.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long an operator's request waits for the controller's next round.
+const CONTROLLER_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The local controller's status, for operators.
 #[derive(Debug, Clone, Default)]
@@ -57,6 +59,20 @@ pub(crate) struct ControllerStatus {
     pub(crate) obstacles: Vec<String>,
     /// Its latest moves, oldest first.
     pub(crate) moves: Vec<v1::Move>,
+    /// `None` unless this node leads the directory.
+    pub(crate) balance: Option<v1::Balance>,
+}
+
+/// An operator's request to the controller.
+pub(crate) struct RebalanceCall {
+    pub(crate) request: v1::RebalanceRequest,
+    pub(crate) response: oneshot::Sender<v1::RebalanceResponse>,
+}
+
+/// The way to the local controller.
+pub(crate) struct ControllerHandle {
+    pub(crate) status: watch::Receiver<ControllerStatus>,
+    pub(crate) calls: mpsc::Sender<RebalanceCall>,
 }
 
 pub(crate) struct AccessService {
@@ -75,7 +91,7 @@ pub(crate) struct AccessService {
     pub(crate) stop: Stop,
     pub(crate) guard: CertificateGuard,
     pub(crate) sessions: Arc<Sessions>,
-    pub(crate) controller_status: watch::Receiver<ControllerStatus>,
+    pub(crate) controller: ControllerHandle,
     /// The node's zone; empty if it has none.
     pub(crate) zone: String,
     pub(crate) clients: Arc<Clients>,
@@ -223,7 +239,7 @@ impl Access for AccessService {
         let terms = self.peers.connector().terms();
         let now = self.clock_watch.reported_time(&*self.clock);
         let held = self.holds_level.then(|| self.directory_level());
-        let ControllerStatus { obstacles, moves } = self.controller_status.borrow().clone();
+        let ControllerStatus { obstacles, moves, balance } = self.controller.status.borrow().clone();
         let mut response = Response::new(v1::StatusResponse {
             node: self.peers.roster().own_id(),
             cluster: self.cluster.clone(),
@@ -234,6 +250,7 @@ impl Access for AccessService {
             clock_is_wild: clock.is_skewed,
             obstacles,
             moves,
+            balance,
             zone: self.zone.clone(),
             disk_full: *self.wal.watch_full().borrow(),
             log_sync_micros: self.wal.stats().sync_mean_nanos / 1_000,
@@ -272,6 +289,21 @@ impl Access for AccessService {
         let group = self.groups.get(GroupId(request.group))?;
         steps::transfer_if_ready(&self.peers, &group, request.to).await.map_err(Status::failed_precondition)?;
         Ok(Response::new(v1::HandOverResponse {}))
+    }
+
+    async fn rebalance(
+        &self,
+        request: Request<v1::RebalanceRequest>,
+    ) -> Result<Response<v1::RebalanceResponse>, Status> {
+        self.guard.require_operator(&request)?;
+        let (response, answered) = oneshot::channel();
+        let call = RebalanceCall { request: request.into_inner(), response };
+        self.controller.calls.try_send(call).map_err(|_| Status::unavailable("the controller is busy"))?;
+        match tokio::time::timeout(CONTROLLER_TIMEOUT, answered).await {
+            Ok(Ok(response)) => Ok(Response::new(response)),
+            Ok(Err(_)) => Err(Status::failed_precondition("this node does not lead the metadata group")),
+            Err(_) => Err(Status::unavailable("the controller is busy")),
+        }
     }
 }
 
@@ -373,6 +405,7 @@ impl AccessService {
                 .min()
                 .map_or(u64::MAX, |silent| u64::try_from(silent.as_millis()).unwrap_or(u64::MAX)),
         };
+        let opening = |it: &ScheduledOpening| v1::Opening { showtime: it.showtime.0, at: it.at.0, joined: it.joined };
         v1::GroupStatus {
             group: group.id.0,
             leader: leader.unwrap_or(0),
@@ -398,7 +431,8 @@ impl AccessService {
             is_late: group.staleness(STALENESS_MAX).is_some(),
             time_ahead_ms: group.state.log_time().0.saturating_sub(now.0),
             cost_micros: group.state.cost_micros(now),
-            opening: leads.then(|| group.state.opening_near(now)).flatten().map(|opening| opening.0),
+            memory_bytes: group.state.memory_bytes(),
+            openings: if leads { group.state.openings(now).iter().map(opening).collect() } else { Vec::new() },
         }
     }
 }

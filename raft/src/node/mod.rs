@@ -17,7 +17,7 @@ use crate::controller::{Controller, Settings};
 pub use crate::expulsion::Expulsion;
 use crate::group::Groups;
 use crate::group::Shared;
-use crate::host::access_service::{AccessService, ControllerStatus};
+use crate::host::access_service::{AccessService, ControllerHandle};
 use crate::host::clients::Clients;
 use crate::host::compaction::run_memory_compaction;
 use crate::host::consensus_service::ConsensusService;
@@ -350,11 +350,14 @@ fn spawn_tasks(
         founders: founders.clone(),
         group_count: config.groups,
         showtime_timeout: config.showtime_timeout,
-        freeze_window: options.calm,
+        freeze_window: options.freeze_window,
+        rebalance_after: options.rebalance_after,
+        weight_min: options.weight_min,
         replace_dead_after: options.replace_dead_after,
     };
-    let (controller, notes) = Controller::new(settings, groups.clone(), peers.clone(), clock.clone(), cluster.clone());
-    let server = serve(config, replicas, options, heartbeats.clone(), notes, incoming);
+    let (controller, handle) =
+        Controller::start(settings, groups.clone(), peers.clone(), clock.clone(), cluster.clone());
+    let server = serve(config, replicas, options, heartbeats.clone(), handle, incoming);
 
     let run = |name: &str, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
     let hosted = groups.clone();
@@ -396,7 +399,7 @@ fn spawn_tasks(
     });
     run("health monitor", stop.clone().run_until_stopped(HealthMonitor::new(step_down.clone()).run()).boxed());
     run("step-down", stop.clone().run_until_stopped(step_down.run()).boxed());
-    run("controller", stop.clone().run_until_stopped(controller.run()).boxed());
+    run("controller", stop.clone().run_until_stopped(controller).boxed());
     let retention = run_log_retention(
         config.segments_max,
         wal.clone(),
@@ -425,7 +428,7 @@ fn serve(
     replicas: &Replicas,
     options: &NodeOptions,
     heartbeats: Arc<Heartbeats>,
-    notes: watch::Receiver<ControllerStatus>,
+    controller: ControllerHandle,
     incoming: Incoming,
 ) -> Server {
     let tls = config.tls.clone();
@@ -476,7 +479,7 @@ fn serve(
         stop: replicas.stop.clone(),
         guard,
         sessions: Arc::new(sessions),
-        controller_status: notes,
+        controller,
         pins: replicas.pins.clone(),
         zone: options.zone.clone().unwrap_or_default(),
         clients,

@@ -6,7 +6,7 @@ use std::marker::PhantomData;
 use vestibule_engine::codec::{self, DecodeError};
 use vestibule_engine::{
     CorruptRow, Directory, DirectoryCommand, DirtyRows, Envelope, GroupId, Growth, LEVEL_MAX, Level, Loader, Needs,
-    QueryContinuation, QueryStep, Reply, Row, Sequence, Shard, ShardCommand, StateMachine, Timestamp,
+    QueryContinuation, QueryStep, Reply, Row, ScheduledOpening, Sequence, Shard, ShardCommand, StateMachine, Timestamp,
 };
 
 /// A state machine that works on encoded commands, queries and events.
@@ -24,7 +24,8 @@ pub(crate) trait Machine: Send + Sync {
     fn next_due(&self) -> Option<Timestamp>;
     fn has_expired(&self, at: Timestamp) -> bool;
     fn tidy(&mut self, before: Timestamp) -> bool;
-    fn opening_near(&self, at: Timestamp) -> Option<Timestamp>;
+    fn openings(&self, now: Timestamp) -> Vec<ScheduledOpening>;
+    fn memory_bytes(&self) -> u64;
     fn last_sequence(&self) -> Sequence;
     fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<Vec<u8>>, Sequence>;
     fn drain_dirty(&mut self) -> DirtyRows;
@@ -114,8 +115,12 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
         self.machine.tidy(before)
     }
 
-    fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
-        self.machine.opening_near(at)
+    fn openings(&self, now: Timestamp) -> Vec<ScheduledOpening> {
+        self.machine.openings(now)
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        self.machine.memory_bytes()
     }
 
     fn last_sequence(&self) -> Sequence {

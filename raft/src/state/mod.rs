@@ -9,10 +9,11 @@ use crate::types::{Batch, Entry, LogId, Replies, StoredMembership};
 use bytes::Bytes;
 use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, OnceLock, RwLock, RwLockReadGuard, RwLockWriteGuard};
+use std::sync::{Arc, Mutex, OnceLock, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::Duration;
 use tokio::sync::{Notify, Semaphore, watch};
-use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Millis, Sequence, Timestamp};
+use tokio::time::Instant;
+use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Millis, ScheduledOpening, Sequence, Timestamp};
 
 /// After this many commands, changed rows move from the state machine to a backlog. This keeps each drain small, so a
 /// checkpoint never blocks the apply loop for long.
@@ -21,6 +22,9 @@ const COMMANDS_PER_SLICE: usize = 512;
 const EVENTS_PER_READ: usize = 64;
 /// While entries are applied, the ticker compares its timer with the wall clock this often.
 const TIMER_AGE_MAX: Millis = Millis(100);
+/// How long an estimate of a group's memory is reused. Compression shrinks even a group that applies nothing.
+const ESTIMATE_AGE_MAX: Duration = Duration::from_secs(1);
+const IDLE_ESTIMATE_AGE_MAX: Duration = Duration::from_secs(30);
 
 /// By default, data that is unchanged for this long is compressed.
 pub(crate) const COMPRESS_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -79,6 +83,14 @@ pub struct GroupState {
     query_permits: Semaphore,
     /// Counts the changes, once the group is written to checkpoints.
     dirty_bytes: OnceLock<Arc<DirtyBytes>>,
+    memory: Mutex<Option<MemoryEstimate>>,
+}
+
+#[derive(Clone, Copy)]
+struct MemoryEstimate {
+    bytes: u64,
+    next_index: u64,
+    at: Instant,
 }
 
 /// The bytes of log that all groups have applied since the last checkpoint. Limiting this bounds the replay after a
@@ -195,6 +207,7 @@ impl GroupState {
             awaited: watch::Sender::default(),
             query_permits: Semaphore::new(1),
             dirty_bytes: OnceLock::new(),
+            memory: Mutex::default(),
         }
     }
 
@@ -338,9 +351,23 @@ impl GroupState {
         self.read().cost.micros_per_second(now)
     }
 
-    /// The announced sale opening closest to `now`.
-    pub(crate) fn opening_near(&self, now: Timestamp) -> Option<Timestamp> {
-        self.read().machine.opening_near(now)
+    /// The recent and the next openings.
+    pub(crate) fn openings(&self, now: Timestamp) -> Vec<ScheduledOpening> {
+        self.read().machine.openings(now)
+    }
+
+    /// An estimate of the state's memory. Status calls are frequent, so a recent one is reused.
+    pub(crate) fn memory_bytes(&self) -> u64 {
+        let applied = self.read();
+        let next_index = applied.next_index();
+        let mut estimate = self.memory.lock().expect("no holder of this lock panics");
+        let is_fresh = |it: &MemoryEstimate| {
+            it.at.elapsed() < if it.next_index == next_index { IDLE_ESTIMATE_AGE_MAX } else { ESTIMATE_AGE_MAX }
+        };
+        let measure = || MemoryEstimate { bytes: applied.machine.memory_bytes(), next_index, at: Instant::now() };
+        let current = estimate.filter(is_fresh).unwrap_or_else(measure);
+        *estimate = Some(current);
+        current.bytes
     }
 
     /// Whether advancing log time to `at` would evict replies or events.

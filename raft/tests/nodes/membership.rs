@@ -44,6 +44,15 @@ async fn wait_for_placement(world: &TestCluster) {
     .await;
 }
 
+async fn wait_for_balance(world: &TestCluster) {
+    eventually("the balance has settled", || async {
+        let balance = world.admin().continue_rebalance().await.ok()?;
+        (balance.state() == vestibule_proto::v1::BalanceState::Settled).then_some(())
+    })
+    .await;
+    wait_for_placement(world).await;
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     let mut world = TestCluster::with_nodes(3).await;
@@ -61,7 +70,7 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     eventually("the node is known", || async { world.admin().nodes().await.ok()?.remove(&4) }).await;
     let moved = world.admin().rebalance().await.expect("the directory takes it").changed;
     assert!(!moved.is_empty());
-    wait_for_placement(&world).await;
+    wait_for_balance(&world).await;
     assert!(
         world.admin().rebalance().await.expect("the directory answers").changed.is_empty(),
         "there is nothing more to move"
@@ -161,7 +170,7 @@ async fn only_one_of_two_concurrent_drains_succeeds() {
     // The drained node is still a member, and can be reactivated.
     assert_eq!(world.admin().activate(drained).await.expect("the node can be activated").state, NodeState::Active);
     assert!(!world.admin().rebalance().await.expect("the directory answers").changed.is_empty());
-    wait_for_placement(&world).await;
+    wait_for_balance(&world).await;
     let hosted = (1..=GROUPS).filter(|group| world.nodes[&drained].node.state(GroupId(*group)).is_some()).count();
     assert!(hosted >= 2, "the node hosts {hosted} groups");
     assert!(create_organisation(&*cluster, 1).await.replayed);

@@ -1,5 +1,6 @@
 //! Tests of the controller's decisions.
 
+mod balancing;
 mod growth;
 mod healing;
 
@@ -18,6 +19,9 @@ fn node(state: NodeState) -> ObservedNode {
         is_reachable: true,
         is_heard: false,
         is_dead: false,
+        is_on_probation: false,
+        memory_used: 0,
+        memory_limit: 0,
         is_low_on_memory: false,
         is_current: true,
         is_healthy: true,
@@ -50,11 +54,11 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> ObservedGroup 
             has_history: true,
             matched: voters.iter().map(|voter| (*voter, 1_000)).collect(),
             cost: 0,
-            opening: None,
+            openings: Vec::new(),
         }),
         hosts: voters.iter().map(|voter| (*voter, true)).collect(),
-        memberships: Default::default(),
-        is_reserved: false,
+        weight: WEIGHT_MIN,
+        ..ObservedGroup::default()
     }
 }
 
@@ -68,6 +72,15 @@ fn view(states: &[(NodeId, NodeState)], groups: Vec<ObservedGroup>) -> View {
     }
 }
 
+/// A settled cluster of `count` nodes, with a shard on each list of voters.
+fn cluster(count: NodeId, shards: &[[NodeId; 3]]) -> View {
+    let mut directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
+    directory.leader_view.iter_mut().for_each(|led| led.learners = nodes(4..=count));
+    let groups = [directory].into_iter().chain(shards.iter().map(|voters| group(voters, voters[0], voters)));
+    view(&Vec::from_iter((1..=count).map(|node| (node, ACTIVE))), groups.collect())
+}
+
+const WEIGHT_MIN: u64 = 8 << 20;
 const ACTIVE: NodeState = NodeState::Active;
 const THREE: [(NodeId, NodeState); 3] = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE)];
 
@@ -155,8 +168,7 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
         version,
         leader_view: None,
         hosts: wanted.iter().map(|node| (*node, false)).collect(),
-        memberships: Default::default(),
-        is_reserved: false,
+        ..ObservedGroup::default()
     };
     let of = |version| {
         let mut directory = group(&[1, 3, 4], 1, &[1, 3, 4]);
@@ -308,7 +320,10 @@ fn full_disk_gets_no_new_replicas() {
     assert_eq!(steps(&young), [place(1), place(2)]);
     fill(&mut young, 3);
     let waits = |group| format!("g{group} is waiting for reachable nodes with free disk space");
-    assert_eq!(decide(&young, true), Decision { steps: vec![], obstacles: vec![waits(1), waits(2)] });
+    assert_eq!(
+        decide(&young, true),
+        Decision { steps: vec![], obstacles: vec![waits(1), waits(2)], under_way: vec![] }
+    );
 
     // A group that was placed before the disk was full.
     let mut late = view(&four, vec![directory, group(&[1, 2, 4], 2, &[1, 2, 3])]);

@@ -1,8 +1,7 @@
-//! Tests of adding groups, zones, load-based leader balancing and the rebalancing freeze.
+//! Tests of adding groups, zones and load-based leader balancing.
 
 use super::*;
 use crate::controller::reasons::explain;
-use std::time::Duration;
 use vestibule_cluster::placement::Zones;
 
 const ALL: [NodeId; 3] = [1, 2, 3];
@@ -90,24 +89,6 @@ fn busy_groups_are_separated_and_busiest_stays() {
     assert_eq!(steps(&planned), []);
     [2, 3].into_iter().for_each(|id| update_group(&mut planned, id, |group| group.is_reserved = true));
     assert_eq!(steps(&planned), [Step::Transfer { group: GroupId(2), leader: 1, to: 2 }]);
-}
-
-#[test]
-fn nothing_moves_around_an_opening_unless_a_node_is_lost() {
-    let mut opening = view(&FOUR, vec![group_with_cost(1, 0), group_with_cost(1, 90), group_with_cost(1, 90)]);
-    opening.freeze = Some((GroupId(1), Duration::from_secs(400)));
-    let joins = Step::AddLearner { group: GroupId(0), leader: 1, node: 4, seen: membership(5) };
-    assert_eq!(steps(&opening), [joins]);
-    update_group(&mut opening, 0, |group| group.leader_view.iter_mut().for_each(|led| led.learners = nodes([4])));
-    assert_eq!(decide(&opening, true), Decision::default());
-
-    update_group(&mut opening, 2, |group| group.desired_voters = nodes([1, 2, 4]));
-    let obstacles = vec!["rebalancing is frozen for 7 min more, around the opening of a sale in g1".to_owned()];
-    assert_eq!(decide(&opening, true), Decision { steps: Vec::new(), obstacles });
-    let moves = [Step::AddLearner { group: GroupId(2), leader: 1, node: 4, seen: membership(5) }];
-    assert_eq!(steps(&View { freeze: None, ..opening.clone() }), moves);
-    set_unreachable(&mut opening, 3);
-    assert_eq!(steps(&opening), moves);
 }
 
 #[test]

@@ -7,14 +7,6 @@ use tokio::time::Instant;
 
 const TIMEOUT: Duration = Duration::from_secs(300);
 
-/// A settled cluster of `count` nodes, with a shard on each list of voters.
-fn cluster(count: NodeId, shards: &[[NodeId; 3]]) -> View {
-    let mut directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
-    directory.leader_view.iter_mut().for_each(|led| led.learners = nodes(4..=count));
-    let groups = [directory].into_iter().chain(shards.iter().map(|voters| group(voters, voters[0], voters)));
-    view(&Vec::from_iter((1..=count).map(|node| (node, ACTIVE))), groups.collect())
-}
-
 fn change(view: &mut View, node: NodeId, change: impl FnOnce(&mut ObservedNode)) {
     change(view.nodes.get_mut(&node).expect("the node exists"));
 }
@@ -69,8 +61,9 @@ fn node_is_dead_after_the_timeout_and_gets_its_share_back_once_stable() {
             it.is_reachable = is_reachable;
             it.is_heard = is_heard;
         });
-        liveness.update(&mut view, start + Duration::from_secs(seconds), TIMEOUT);
-        (view.is_dead(4), !texts(&view).is_empty())
+        view.may_balance = true;
+        liveness.mark_dead(&mut view, start + Duration::from_secs(seconds), TIMEOUT);
+        (view.is_dead(4), !crate::controller::balancing::plan(&view).steps.is_empty())
     };
     assert_eq!([at(0, false, false), at(299, false, true), at(300, false, false)], [(false, false); 3]);
     assert_eq!(at(600, false, false), (true, false));
