@@ -2,19 +2,22 @@
 
 use crate::buyers::Crowd;
 use crate::membership::voter_group_count;
-use crate::support::{Cluster, GROUPS, Origin, PROGRAM, eventually, group_of, http_request, run_serially};
+use crate::support::{Cluster, GROUPS, Origin, eventually, group_of, http_request, run_serially};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use std::path::Path;
 use std::time::{Duration, Instant};
 
-const MEMORY_MIB: &str = "160";
-const CODES_PER_BATCH: usize = 5_000;
-/// About three times what the nodes can hold.
-const BATCHES_MAX: usize = 320;
-/// A node needs extra memory while it writes a checkpoint, so only this many refusals in a row show that it is full.
-const REFUSALS_MIN: usize = 10;
+const MEMORY_MIB: u64 = 112;
+/// Publishing stops at 80% of the limit, and resumes below 75%.
+const FILLED_PERCENT: u64 = 85;
+const CODES_PER_BATCH: usize = 10_000;
+/// A sale takes no more codes.
+const BATCHES_MAX: usize = 200;
+/// A node needs extra memory for some seconds after its start, so only this many refusals in a row show that it is full.
+const REFUSALS_MIN: usize = 20;
+/// A node that sends or receives a shard can take a minute to return the memory that it needed for that.
+const RELIEF_TIMEOUT: Duration = Duration::from_secs(240);
 /// Every attempt that succeeds adds a performance, so the attempts are spaced.
 const PUBLISH_INTERVAL: Duration = Duration::from_millis(500);
 
@@ -80,7 +83,8 @@ impl Organiser {
         is_refused
     }
 
-    /// Adds access codes to one sale in each shard, in turn, until publishing stays refused.
+    /// Adds access codes to one sale in each shard, in turn, until an empty node and the groups' data make [`FILLED_PERCENT`].
+    /// The memory in use would not tell when to stop, because it includes the cache of the rows just written.
     fn fill(&mut self, cluster: &Cluster) -> Vec<Sale> {
         let mut by_group = BTreeMap::new();
         eventually("every shard has a sale", || {
@@ -89,15 +93,17 @@ impl Organiser {
             (by_group.len() as u64 == GROUPS).then_some(())
         });
         let mut sales: Vec<Sale> = by_group.into_values().collect();
-        for index in (0..sales.len()).cycle().take(BATCHES_MAX) {
-            let sale = &mut sales[index];
-            let added = cluster.call(&self.token, "POST", &sale.codes_path(), &json!({"count": CODES_PER_BATCH}));
-            sale.samples.push(added["codes"][0].as_str().expect("a code").to_owned());
-            if (0..REFUSALS_MIN).all(|_| self.is_refused(cluster)) {
+        let empty_mib = memory_mib(cluster).into_values().min().expect("a node answers");
+        for _ in 0..BATCHES_MAX {
+            for sale in &mut sales {
+                let added = cluster.call(&self.token, "POST", &sale.codes_path(), &json!({"count": CODES_PER_BATCH}));
+                sale.samples.push(added["codes"][0].as_str().expect("a code").to_owned());
+            }
+            if empty_mib + data_mib(cluster) >= MEMORY_MIB * FILLED_PERCENT / 100 {
                 return sales;
             }
         }
-        panic!("publishing is still accepted, with {:?} MiB in use", memory_mib(cluster));
+        panic!("all codes together take only {} MiB", data_mib(cluster));
     }
 }
 
@@ -126,13 +132,30 @@ fn memory_mib(cluster: &Cluster) -> BTreeMap<u64, u64> {
     cluster.status().iter().filter_map(used).collect()
 }
 
+/// The most memory that the replicas of one node take, by their own estimate.
+fn data_mib(cluster: &Cluster) -> u64 {
+    let of_node = |node: &Value| {
+        let groups = node["groups"].as_array().expect("a report has groups");
+        groups.iter().map(|group| group["memoryBytes"].as_u64().expect("a number")).sum::<u64>()
+    };
+    cluster.status().iter().map(of_node).max().unwrap_or(0) >> 20
+}
+
 #[test]
 fn full_cluster_publishes_again_after_nodes_are_added() {
     let _turn = run_serially();
-    let mut cluster = Cluster::start_version(Path::new(PROGRAM), 3, 1, &["--memory-mib", MEMORY_MIB]);
+    let mut cluster = Cluster::start(3, 1);
     let mut organiser = Organiser::new(&cluster);
-    let arena = cluster.sell_arena(&organiser.token, 15_000);
     let sales = organiser.fill(&cluster);
+    let arena = cluster.sell_arena(&organiser.token, 20_000);
+    // The limit comes last, because a node that is filled this fast needs several times as much for a minute.
+    cluster.use_node_args(&["--memory-mib", &MEMORY_MIB.to_string()]);
+    for id in 1..=3 {
+        cluster.stop_node(id);
+        cluster.start_node(id);
+        cluster.wait_until_caught_up(id);
+    }
+    eventually("publishing stays refused", || (0..REFUSALS_MIN).all(|_| organiser.is_refused(&cluster)).then_some(()));
     let codes: usize = sales.iter().map(Sale::code_count).sum();
     eprintln!("{codes} codes stop publishing; the nodes use {:?} of {MEMORY_MIB} MiB", memory_mib(&cluster));
 
@@ -140,13 +163,13 @@ fn full_cluster_publishes_again_after_nodes_are_added() {
     let began = Instant::now();
     let added = [(); 3].map(|()| cluster.start_another(Origin::Joins));
     let mut printed_at = began;
-    eventually("publishing is accepted again", || {
+    while organiser.is_refused(&cluster) {
+        assert!(began.elapsed() < RELIEF_TIMEOUT, "publishing is still refused: {}", cluster.try_ctl(&["status"]).1);
         if printed_at.elapsed() >= Duration::from_secs(20) {
             printed_at = Instant::now();
             eprintln!("after {:.0?} the nodes use {:?} MiB", began.elapsed(), memory_mib(&cluster));
         }
-        (!organiser.is_refused(&cluster)).then_some(())
-    });
+    }
     eprintln!("after {:.1?} publishing is accepted; the nodes use {:?} MiB", began.elapsed(), memory_mib(&cluster));
     let replicas = || added.map(|id| voter_group_count(&cluster, id));
     assert!(replicas().iter().sum::<usize>() > 0, "the first nodes had room without the new ones");

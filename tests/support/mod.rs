@@ -364,6 +364,11 @@ impl Cluster {
         self.gateways[number - 1] = self.gateway_at(self.http_addresses[number - 1]);
     }
 
+    /// From now on, nodes are started with these extra arguments.
+    pub(crate) fn use_node_args(&mut self, args: &[&str]) {
+        self.extra_node_args = args.iter().map(|&arg| arg.to_owned()).collect();
+    }
+
     /// From now on, nodes and gateways are started with this program.
     pub(crate) fn use_program(&mut self, program: &Path) {
         self.program = program.into();
