@@ -9,7 +9,7 @@ class Rollout(ClusterTest):
     def test_check_covers_nodes_that_share_no_group_with_the_first(self):
         self.found(6)
         # The pairs below need placements that no longer change.
-        self.ctl("rebalance", "--wait-for", ",".join(self.nodes))
+        self.ctl("rebalance", "--wait-for", ",".join(f"node-{number}" for number in self.nodes))
         status = json.loads(self.ctl("status", "--wait", 90, "--json").stdout)
         names = {it["node"]: it["name"] for it in status["nodes"]}
         groups = [{names[voter] for voter in it["voters"]} for it in status["placements"]]
