@@ -191,7 +191,7 @@ services:
       VESTIBULE_TLS_KEY: /certs/node-4.key
     volumes: ["data-4:/data", "certs:/certs:ro"]
 
-  # Ends when the groups have moved. It may be run again.
+  # The node gets its share by itself once it is added. `--rebalance` starts that at once and waits. It may be run again.
   add-node-4:
     <<: *ctl
     profiles: [more]

@@ -66,8 +66,9 @@ pub(crate) struct NodeArgs {
     /// quorum if one zone fails. An empty value means no zone.
     #[arg(long, env = "VESTIBULE_ZONE")]
     pub(crate) zone: Option<String>,
-    /// Rebalancing freeze, in minutes before and after a sale's announced opening. Leaders and replicas then move only
-    /// if a node is unreachable. Use the same value on all nodes.
+    /// Minutes before and after the opening of a sale with at least 10,000 buyers in which no leader or replica moves to
+    /// or from its shard's nodes, unless one fails. `ctl rebalance --ignore-freeze` overrides it. Use the same value on
+    /// all nodes.
     #[arg(long, value_name = "MINUTES")]
     #[arg(env = "VESTIBULE_CALM_MINUTES", default_value_t = 5, value_parser = clap::value_parser!(u64).range(0..=1440))]
     pub(crate) rebalance_freeze_minutes: u64,

@@ -3,7 +3,7 @@ The hooks that follow `nodes.replicas`. A change runs these steps, and stops at 
 
 1. `ctl retain-nodes` moves the data off the nodes that will go, and removes them from the cluster.
 2. The StatefulSet changes.
-3. The claims of the removed nodes are deleted, and `ctl rebalance` gives new nodes their share.
+3. The claims of the removed nodes are deleted, and `ctl rebalance` waits until new nodes have their share.
 
 A claim is deleted only in an upgrade in which step 1 has succeeded. rollout-check.yaml explains `unless`.
 */ -}}
