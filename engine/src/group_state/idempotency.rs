@@ -66,6 +66,10 @@ impl IdempotencyCache {
         Self { records, index: Index::new(bounds), oldest_at: None, evicted_max: forgotten_max }
     }
 
+    pub(super) fn memory_bytes(&self) -> usize {
+        self.records.memory_bytes() + self.index.memory_bytes()
+    }
+
     pub(crate) fn records(&self) -> &RecordLog {
         &self.records
     }

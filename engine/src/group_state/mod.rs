@@ -214,6 +214,11 @@ impl GroupState {
         Retention { now: self.now, age_max: limits.request_age_max, count_max, bytes_max }
     }
 
+    /// Estimates the heap of the retained events, which the outboxes read, and of the cached replies.
+    pub(crate) fn memory_bytes(&self) -> usize {
+        self.journal.records.memory_bytes() + self.idempotency.memory_bytes()
+    }
+
     /// See [`StateMachine::has_expired`](crate::StateMachine::has_expired).
     pub(crate) fn has_expired(&self, at: Timestamp) -> bool {
         self.idempotency.has_any_expired(Retention { now: at, ..self.request_retention() })

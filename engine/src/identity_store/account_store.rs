@@ -10,6 +10,7 @@ use crate::identity::*;
 use crate::protocol::identity::account::consume_quota;
 use crate::protocol::validation::{check_capacity, check_email};
 use crate::row::{CorruptRow, Row, RowWriter, join_u128, row_value, split_u128};
+use crate::storage::memory::{SAMPLES, block_bytes, encoded_bytes, extrapolate, tree_bytes};
 use crate::storage::schema::{KeyPrefix, Stored};
 use crate::storage::stored_map::StoredMap;
 use crate::{
@@ -85,6 +86,14 @@ impl<T> Default for Records<T> {
 }
 
 impl<T: Expiring> Records<T> {
+    fn memory_bytes(&self) -> usize {
+        // The keys are random, so the first rows are a fair sample.
+        let samples = self.rows.values().take(SAMPLES).map(|row| block_bytes(row.len()));
+        tree_bytes::<(u128, Box<[u8]>)>(self.rows.len())
+            + extrapolate(self.rows.len(), samples)
+            + tree_bytes::<(Timestamp, u128)>(self.expiries.len())
+    }
+
     fn stored(&self, key: u128) -> Option<T> {
         self.rows.get(&key).map(|row| codec::decode(&row[1..]).expect("this module encoded the row"))
     }
@@ -125,6 +134,10 @@ pub(crate) struct AccountStore {
 }
 
 impl AccountStore {
+    pub(crate) fn memory_bytes(&self) -> usize {
+        self.accounts.memory_bytes() + self.addresses.memory_bytes() + self.details.memory_bytes(encoded_bytes)
+    }
+
     pub(crate) fn account(&self, user: UserId, now: Timestamp) -> Option<Account> {
         self.accounts.get(user.0, now)
     }

@@ -1,21 +1,24 @@
 //! In-memory compression of showtimes that have been idle for a long time.
 
-use super::Shard;
 use super::layouts::{MapDigest, SharedLayout};
 use super::seat_state::layout::Layout;
 use super::showtime::rows::{ShowtimeLoader, write_seat_map};
 use super::showtime::{Addresses, Buyer, Showtime};
+use super::waitlist_index::BuyerEntry;
 use crate::bounds::Bounds;
 use crate::row::{Row, RowWriter};
 use crate::storage::compression::{compress, decompress};
+use crate::storage::memory::vec_bytes;
 use crate::{OrderId, QueueState, Rules, SeatMap, ShowtimeId, Timestamp, UserId, codec};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 
 /// The number of bytes compressed per step, which takes about half a millisecond.
 const CHUNK_LEN: usize = 32 << 10;
-/// A showtime with more tickets and orders than this is not compressed, because decompressing it would stall its group.
+/// A showtime with more tickets, orders and waitlist entries than this is not compressed, because decompressing it would
+/// stall its group. Only its queue is packed.
 const RECORDS_MAX: u64 = 200_000;
 
 /// A compressed showtime. Its orders stay in the shard's tables, which are compressed separately.
@@ -24,10 +27,15 @@ pub(super) struct CompressedShowtime {
     /// The rows and derived state, in chunks that are compressed one at a time from the start.
     pieces: Vec<Box<[u8]>>,
     compressed: usize,
-    /// Sorted hashes of all users with a ticket or an order, so that a search for a buyer decompresses few showtimes.
+    /// The total length of the pieces.
+    pieces_len: usize,
+    /// Sorted hashes of all users with a ticket, an order or a waitlist entry, so that a search for a buyer decompresses
+    /// few showtimes.
     user_hashes: Box<[u32]>,
     seat_map: Arc<SeatMap>,
-    map_digest: MapDigest,
+    pub(super) map_digest: MapDigest,
+    pub(super) seat_count: usize,
+    pub(super) is_closed: bool,
     /// The rules in force when the showtime was compressed. Raising the level past 3 does not update them.
     rules: Rules,
     /// The decompressed showtime, cached on first read.
@@ -49,6 +57,8 @@ struct Derived {
     buyers: Vec<CompressedBuyer>,
     addresses: Addresses,
     is_former_sale: bool,
+    waitlist: BTreeMap<UserId, BuyerEntry>,
+    step_due: Option<Timestamp>,
 }
 
 fn user_hash(user: UserId) -> u32 {
@@ -70,15 +80,17 @@ fn take<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
 impl Showtime {
     /// Whether the showtime is unchanged since `before`, has nothing pending, and is small enough to compress.
     pub(super) fn can_compress(&self, before: Timestamp) -> bool {
+        let is_ahead = matches!(self.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
+        // The lists of openings and of beacons skip compressed showtimes.
+        let is_listed = is_ahead && (self.sale().opens_at.is_some() || self.sale().beacon.is_some());
         self.updated_at <= before
-            && !matches!(self.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
+            && !is_listed
             && self.live_holds == 0
             // A round's holds and orders belong to its dates, so decompression cannot recount them.
             && !self.queue.has_holders()
             && self.queue.winner_places.is_empty()
-            && self.waitlist.len() == 0
             && self.lottery_due.is_none()
-            && self.queue.head.joined + self.orders.len() as u64 <= RECORDS_MAX
+            && self.queue.head.joined + (self.orders.len() + self.waitlist.len()) as u64 <= RECORDS_MAX
     }
 }
 
@@ -92,23 +104,32 @@ impl CompressedShowtime {
             .collect();
         // Ascending numbers compress better.
         buyers.sort_unstable_by_key(|buyer| buyer.orders.first().copied());
-        let mut user_hashes: Vec<u32> =
-            showtime.queue.owners().chain(showtime.buyers.keys().copied()).map(user_hash).collect();
+        let waitlist = showtime.waitlist.by_user.clone();
+        let others = showtime.buyers.keys().chain(waitlist.keys()).copied();
+        let mut user_hashes: Vec<u32> = showtime.queue.owners().chain(others).map(user_hash).collect();
         user_hashes.sort_unstable();
         user_hashes.dedup();
         let mut bytes = Vec::new();
         let mut rows = RowWriter::default();
-        let derived =
-            Derived { buyers, addresses: showtime.addresses.clone(), is_former_sale: showtime.is_former_sale };
+        let derived = Derived {
+            buyers,
+            addresses: showtime.addresses.clone(),
+            is_former_sale: showtime.is_former_sale,
+            waitlist,
+            step_due: showtime.step_due,
+        };
         put(&codec::encode(&derived), &mut bytes);
         showtime.write_own(&mut rows);
         rows.into_rows().iter().flat_map(|row| [&row.key, &row.value]).for_each(|part| put(part, &mut bytes));
         Self {
             pieces: bytes.chunks(CHUNK_LEN).map(Box::from).collect(),
             compressed: 0,
+            pieces_len: bytes.len(),
             user_hashes: user_hashes.as_slice().into(),
             seat_map: Arc::clone(&showtime.seat_map),
             map_digest: showtime.map_digest,
+            seat_count: showtime.seats.len(),
+            is_closed: showtime.queue.head.state == QueueState::Closed,
             rules,
             copy: OnceLock::new(),
             is_read: AtomicBool::new(false),
@@ -118,9 +139,16 @@ impl CompressedShowtime {
     /// Compresses the next chunk. Returns `false` if none was left.
     pub(super) fn compress(&mut self) -> bool {
         let Some(piece) = self.pieces.get_mut(self.compressed) else { return false };
+        self.pieces_len -= piece.len();
         *piece = compress(piece);
+        self.pieces_len += piece.len();
         self.compressed += 1;
         true
+    }
+
+    /// Estimates the heap, without the shared seat map and a copy that a read has cached.
+    pub(super) fn memory_bytes(&self) -> usize {
+        size_of::<Self>() + vec_bytes(&self.pieces) + self.pieces_len + size_of_val(&*self.user_hashes)
     }
 
     /// Evicts the decompressed copy unless it was read since the last call. Returns whether the copy was evicted.
@@ -128,7 +156,7 @@ impl CompressedShowtime {
         !std::mem::take(self.is_read.get_mut()) && self.copy.take().is_some()
     }
 
-    /// Whether this buyer may have a ticket or an order here.
+    /// Whether this buyer may have a ticket, an order or a waitlist entry here.
     pub(super) fn may_contain_user(&self, user: UserId) -> bool {
         self.user_hashes.binary_search(&user_hash(user)).is_ok()
     }
@@ -167,7 +195,7 @@ impl CompressedShowtime {
     }
 
     fn rebuild_showtime(&self, bounds: &Bounds) -> Box<Showtime> {
-        let (Derived { buyers, addresses, is_former_sale }, rows) = self.content();
+        let (Derived { buyers, addresses, is_former_sale, waitlist, step_due }, rows) = self.content();
         let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
         let laid_out = SharedLayout { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
         let mut showtime = Box::new(
@@ -182,7 +210,8 @@ impl CompressedShowtime {
         showtime.buyers.extend(buyers.into_iter().map(buyer));
         showtime.addresses = addresses;
         showtime.is_former_sale = is_former_sale;
-        showtime.step_due = Shard::compute_step_due(&showtime, showtime.own_call_limit(), None);
+        waitlist.into_iter().for_each(|(user, entry)| showtime.waitlist.insert(user, entry));
+        showtime.step_due = step_due;
         showtime
     }
 }

@@ -23,6 +23,7 @@ pub(crate) mod identity;
 mod inventory;
 mod jobs;
 mod layouts;
+mod memory;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
 mod movements;
@@ -431,6 +432,10 @@ impl StateMachine for Shard {
 
     fn tidy(&mut self, before: Timestamp) -> bool {
         self.run_compression_step(before)
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        self.estimate_memory() as u64
     }
 
     fn openings(&self, now: Timestamp) -> Vec<crate::ScheduledOpening> {

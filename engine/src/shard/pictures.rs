@@ -26,6 +26,10 @@ impl Pictures {
         self.all.get(&[organisation.0, event.0])
     }
 
+    pub(super) fn memory_bytes(&self) -> usize {
+        self.quota_used
+    }
+
     fn quota_used_by(&self, organisation: OrganisationId) -> usize {
         self.all.with_prefix(&[organisation.0]).map(|(_, picture)| quota_size(picture)).sum()
     }

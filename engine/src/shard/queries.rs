@@ -70,7 +70,7 @@ impl Shard {
             }
             &ShardQuery::Reachable { showtime, from, to } => return self.reachable(showtime, from, to),
             &ShardQuery::BuyerContact(id, user) => {
-                ShardAnswer::BuyerContact(self.buyer_contact(id, user).cloned().map(Box::new))
+                ShardAnswer::BuyerContact(self.buyer_contact(id, user).map(Box::new))
             }
             &ShardQuery::Contact { showtime, number } => {
                 ShardAnswer::Contact(self.contact_of(showtime, number).map(Box::new))
@@ -303,7 +303,7 @@ impl Shard {
     /// to `after`.
     fn planned_beacons(&self, after: Option<ShowtimeId>, mut planned: Vec<PlannedBeacon>) -> QueryStep<Self> {
         let mut budget = QueryBudget::new(&self.state.bounds);
-        // Compressed showtimes can be skipped: a showtime is never compressed before its opening.
+        // Compressed showtimes can be skipped: a showtime is never compressed while it awaits a beacon.
         for (id, showtime, cost) in self.showtimes.after(after, None) {
             if let Some(showtime) = showtime
                 && matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)

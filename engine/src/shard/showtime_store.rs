@@ -6,6 +6,7 @@ use super::showtime::Showtime;
 use crate::bounds::Bounds;
 use crate::incremental::cost;
 use crate::row::RowWriter;
+use crate::storage::memory::tree_bytes;
 use crate::{Millis, OrganisationId, QueueState, Rules, ScheduledOpening, ShowtimeId, Timestamp, UserId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Index, RangeInclusive};
@@ -16,6 +17,9 @@ const SCANNED_PER_STEP_MAX: usize = 512;
 const OPENINGS_MAX: usize = 128;
 /// How far back it looks.
 const RECENT_OPENINGS: Millis = Millis::from_secs(24 * 3_600);
+
+/// The heap of a seat in a shared seat map, with its texts and its part of the search layout.
+const MAP_SEAT_BYTES: usize = 100;
 
 /// The showtimes by id. They change only through [`get_mut`](Self::get_mut), which marks them as changed.
 #[derive(Debug)]
@@ -58,6 +62,17 @@ impl Slot {
 
     fn as_active(&self) -> Option<&Showtime> {
         if let Self::Active(showtime) = self { Some(showtime) } else { None }
+    }
+
+    fn is_closed(&self) -> bool {
+        match self {
+            Self::Active(showtime) => showtime.queue.head.state == QueueState::Closed,
+            Self::Compressed(compressed) => compressed.is_closed,
+        }
+    }
+
+    fn is_idle(&self, before: Timestamp) -> bool {
+        self.as_active().is_none_or(|showtime| showtime.updated_at <= before)
     }
 }
 
@@ -108,17 +123,43 @@ impl Showtimes {
         self.map.range(ids).map(|(_, slot)| slot.get(&self.bounds))
     }
 
-    /// The rounds or dates with these ids that are not closed. They are never compressed.
+    /// The rounds or dates with these ids that are not closed. No closed one is decompressed.
     pub(crate) fn unclosed(&self, ids: RangeInclusive<ShowtimeId>) -> impl Iterator<Item = &Showtime> {
-        self.map
-            .range(ids)
-            .filter_map(|(_, slot)| slot.as_active())
-            .filter(|it| it.queue.head.state != QueueState::Closed)
+        self.map.range(ids).filter(|(_, slot)| !slot.is_closed()).map(|(_, slot)| slot.get(&self.bounds))
+    }
+
+    /// Whether a showtime is unchanged since `before`.
+    pub(crate) fn is_idle(&self, id: ShowtimeId, before: Timestamp) -> bool {
+        self.map.get(&id).is_none_or(|slot| slot.is_idle(before))
     }
 
     /// Whether a round or a date may be read by every hold of its tour, which must not wait for a decompression.
-    fn is_needed_by_tour(&self, id: ShowtimeId) -> bool {
-        id.tour().is_some_and(|tour| self.unclosed(id..=id).chain(self.unclosed(tour.date_ids())).next().is_some())
+    /// `is_past` says whether one that is idle, but not closed, may be compressed all the same.
+    fn is_needed_by_tour(&self, id: ShowtimeId, before: Timestamp, is_past: impl Fn(ShowtimeId) -> bool) -> bool {
+        let Some(tour) = id.tour() else { return false };
+        let mut sales = self.map.range(id..=id).chain(self.map.range(tour.date_ids()));
+        sales.any(|(&id, slot)| !(slot.is_closed() || slot.is_idle(before) && is_past(id)))
+    }
+
+    /// Estimates the heap of all showtimes and their seat maps.
+    pub(crate) fn memory_bytes(&self) -> usize {
+        let mut bytes = tree_bytes::<(ShowtimeId, Slot, [u64; 4])>(self.map.len());
+        let mut maps = Vec::with_capacity(self.map.len());
+        for slot in self.map.values() {
+            match slot {
+                Slot::Active(showtime) => {
+                    bytes += showtime.memory_bytes();
+                    maps.push((showtime.seats.len(), showtime.map_digest));
+                }
+                Slot::Compressed(compressed) => {
+                    bytes += compressed.memory_bytes();
+                    maps.push((compressed.seat_count, compressed.map_digest));
+                }
+            }
+        }
+        maps.sort_unstable();
+        maps.dedup();
+        bytes + maps.iter().map(|(seats, _)| seats * MAP_SEAT_BYTES).sum::<usize>()
     }
 
     /// Iterates over the showtimes after `after`, each with its query cost. A compressed showtime yields `None`, unless
@@ -240,22 +281,29 @@ impl Showtimes {
         }
     }
 
-    /// Runs one step of a pass that compresses showtimes unchanged since `before`. Returns whether the pass has more
-    /// steps.
-    pub(crate) fn compress_idle(&mut self, before: Timestamp, rules: Rules) -> bool {
+    /// Runs one step of a pass that compresses showtimes unchanged since `before`, or else packs their queues. Returns
+    /// whether the pass has more steps. For `is_past`, see [`is_needed_by_tour`](Self::is_needed_by_tour).
+    pub(crate) fn compress_idle(
+        &mut self,
+        before: Timestamp,
+        rules: Rules,
+        is_past: impl Fn(ShowtimeId) -> bool,
+    ) -> bool {
         let batch: Vec<_> =
             self.map.range(self.compress_from..).map(|(&id, _)| id).take(SCANNED_PER_STEP_MAX + 1).collect();
         for (scanned, id) in batch.into_iter().enumerate() {
             self.compress_from = id;
-            let is_needed = self.dirty.contains(&id) || self.is_needed_by_tour(id);
+            let can_compress = self.map[&id].as_active().is_some_and(|showtime| showtime.can_compress(before))
+                && !self.dirty.contains(&id)
+                && !self.is_needed_by_tour(id, before, &is_past);
             let slot = self.map.get_mut(&id).expect("the id was just read");
             let has_worked = match slot {
                 _ if scanned == SCANNED_PER_STEP_MAX => true,
-                Slot::Active(showtime) if showtime.can_compress(before) && !is_needed => {
+                Slot::Active(showtime) if can_compress => {
                     *slot = Slot::Compressed(Box::new(CompressedShowtime::of(showtime, rules)));
                     true
                 }
-                Slot::Active(_) => false,
+                Slot::Active(showtime) => showtime.updated_at <= before && showtime.queue.pack(),
                 Slot::Compressed(compressed) => compressed.compress() || compressed.drop_unread(),
             };
             if has_worked {

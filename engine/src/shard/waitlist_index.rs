@@ -1,6 +1,7 @@
 //! Waitlist entries and their per-showtime index. The commands and offers are in `waitlist`.
 
 use super::ranks::Ranks;
+use crate::storage::memory::tree_bytes;
 use crate::{HoldId, ShowtimeId, UserId};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,7 +36,7 @@ pub(crate) struct Priority {
 }
 
 /// The order of offers: by place, and then by arrival.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Rank {
     /// The highest number for an entry without a place.
     place: u64,
@@ -49,7 +50,7 @@ impl Rank {
 }
 
 /// All inputs that decide whether seats suit an entry. Among entries with the same key, the best rank goes first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct MatchKey {
     pub(super) wish: SeatRequest,
     /// Seats and places that the buyer has already.
@@ -73,7 +74,7 @@ pub(super) struct Head {
 }
 
 /// The entry of a buyer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct BuyerEntry {
     pub(super) rank: Rank,
     /// `None` once the entry has an offer.
@@ -101,11 +102,21 @@ impl Waitlist {
         let rank = Rank::new(counter, priority);
         let Priority { is_wheelchair, skipped_for, .. } = priority;
         let key = MatchKey { wish: entry.wish, taken, is_wheelchair, is_skipped: skipped_for.is_some() };
-        self.by_user.insert(entry.user, BuyerEntry { rank, key: entry.hold.is_none().then_some(key) });
-        if entry.hold.is_none() {
-            self.enqueue(key, rank);
-            self.ranks_mut(key).insert(rank);
+        self.insert(entry.user, BuyerEntry { rank, key: entry.hold.is_none().then_some(key) });
+    }
+
+    /// Indexes an entry. [`by_user`](Self::by_user) has all that is needed to rebuild the indexes.
+    pub(super) fn insert(&mut self, user: UserId, entry: BuyerEntry) {
+        self.by_user.insert(user, entry);
+        if let Some(key) = entry.key {
+            self.enqueue(key, entry.rank);
+            self.ranks_mut(key).insert(entry.rank);
         }
+    }
+
+    pub(super) fn memory_bytes(&self) -> usize {
+        // A rank is in `waiting` and in one of the `Ranks`.
+        tree_bytes::<(UserId, BuyerEntry, [Rank; 2])>(self.by_user.len())
     }
 
     fn ranks_mut(&mut self, key: MatchKey) -> &mut Ranks<Rank> {

@@ -39,7 +39,7 @@ impl<T> Index<T> {
     }
 
     /// Selects the table for a hash, using bits that the tables do not use internally.
-    fn table(&self, hash: u64) -> usize {
+    pub(crate) fn table(&self, hash: u64) -> usize {
         (hash >> 44) as usize & (self.tables.len() - 1)
     }
 
@@ -71,6 +71,21 @@ impl<T> Index<T> {
                 self.insert(hash_of(&entry), entry, &hash_of);
             }
         }
+    }
+
+    /// Takes all entries of one table of a split index, with the table's number. Returns `None` if there are none.
+    pub(crate) fn take_table(&mut self) -> Option<(usize, HashTable<T>)> {
+        if self.tables.len() == 1 || self.len == 0 {
+            return None;
+        }
+        let number = self.tables.iter().position(|table| !table.is_empty())?;
+        let table = std::mem::take(&mut self.tables[number]);
+        self.len -= table.len();
+        Some((number, table))
+    }
+
+    pub(crate) fn memory_bytes(&self) -> usize {
+        size_of_val(&*self.tables) + self.tables.iter().map(HashTable::allocation_size).sum::<usize>()
     }
 
     /// Removes and returns an entry, if present.

@@ -93,6 +93,13 @@ impl RecordLog {
         }
     }
 
+    /// Estimates the heap, including the spare room of the pages.
+    pub(crate) fn memory_bytes(&self) -> usize {
+        let (Some(first), Some(last)) = (self.pages.front(), self.pages.back()) else { return 0 };
+        let records = (last.to() - first.from) as usize;
+        records + records / 8 + self.pages.len() * (size_of::<Page>() + size_of::<[u32; PAGE_LEN as usize]>())
+    }
+
     /// Drops everything before `first`.
     pub(crate) fn drop_before(&mut self, first: u64) {
         let first = first.clamp(self.first, self.next);

@@ -1,5 +1,6 @@
 //! An ordered map that is stored with one row for each value.
 
+use super::memory::{SAMPLES, extrapolate, tree_bytes};
 use super::schema::{KeyPrefix, Stored};
 use crate::row::{CorruptRow, Row, RowWriter, join_u128, row_value, split_u128};
 use crate::{EventId, GroupId, NodeNumber, OrganisationId, ShowtimeId, TourId, UserId, VenueId};
@@ -71,6 +72,13 @@ impl<K: RowKey, T> StoredMap<K, T> {
     pub(crate) fn retain(&mut self, keeps: impl Fn(&T) -> bool) {
         self.dirty.extend(self.values.iter().filter(|(_, value)| !keeps(value)).map(|(&key, _)| key));
         self.values.retain(|_, value| keeps(value));
+    }
+
+    /// Estimates the heap. `owned` gives the bytes that one value owns.
+    pub(crate) fn memory_bytes(&self, owned: impl Fn(&T) -> usize) -> usize {
+        let oldest = self.values.values().take(SAMPLES / 2);
+        let newest = self.values.values().rev().take(SAMPLES / 2);
+        tree_bytes::<(K, T)>(self.len()) + extrapolate(self.len(), oldest.chain(newest).map(owned))
     }
 
     pub(crate) fn clear(&mut self) {

@@ -1,6 +1,7 @@
 //! A paged table of numbered values. The page is the unit of dirty tracking, storage and compression.
 
 use super::compression::{compress, decompress};
+use super::memory::{SAMPLES, block_bytes, extrapolate, tree_bytes};
 use crate::incremental::cost;
 use crate::row::{CorruptRow, Row, RowWriter, row_value_with_capacity};
 use crate::storage::schema::{KeyPrefix, Stored};
@@ -37,6 +38,15 @@ pub(crate) struct Table<T> {
     reopened: BTreeSet<u64>,
     /// Whether a read may have left a decompressed copy of a page.
     has_copies: AtomicBool,
+    compressed: CompressedTotals,
+}
+
+/// Sums over the compressed pages.
+#[derive(Debug, Default)]
+struct CompressedTotals {
+    pages: usize,
+    values: u64,
+    bytes: usize,
 }
 
 /// Pages that changed since they were last written.
@@ -77,6 +87,10 @@ struct CompressedPage<T> {
 }
 
 impl<T: DeserializeOwned> CompressedPage<T> {
+    fn heap_bytes(&self) -> usize {
+        size_of::<Self>() + block_bytes(self.row.len())
+    }
+
     fn slots(&self) -> Vec<Option<T>> {
         let row = Row { key: Vec::new(), value: decompress(&self.row) };
         let live: Vec<(u8, T)> = row.decode().expect("this process compressed the data");
@@ -89,8 +103,11 @@ impl<T: DeserializeOwned> CompressedPage<T> {
 impl<T: DeserializeOwned> Page<T> {
     /// Decompresses the page for modification.
     #[cold]
-    fn open(&mut self) {
+    fn open(&mut self, totals: &mut CompressedTotals) {
         if let Some(mut compressed) = self.compressed.take() {
+            totals.pages -= 1;
+            totals.values -= self.live;
+            totals.bytes -= compressed.heap_bytes();
             self.slots = compressed.decompressed.take().unwrap_or_else(|| compressed.slots());
         }
     }
@@ -105,6 +122,7 @@ impl<T> Default for Table<T> {
             compressed_before: 0,
             reopened: Default::default(),
             has_copies: Default::default(),
+            compressed: Default::default(),
         }
     }
 }
@@ -125,7 +143,7 @@ impl<T: DeserializeOwned> Table<T> {
     /// Decompresses a page if necessary and marks it for recompression.
     fn reopen(&mut self, page: u64) {
         if page < self.compressed_before {
-            self.pages.get_mut(&page).into_iter().for_each(Page::open);
+            self.pages.get_mut(&page).into_iter().for_each(|page| page.open(&mut self.compressed));
             self.reopened.insert(page);
         }
     }
@@ -137,6 +155,24 @@ impl<T: DeserializeOwned> Table<T> {
 
     pub(crate) fn len(&self) -> u64 {
         self.len
+    }
+
+    /// Estimates the heap without what the uncompressed values own, and without the copies that reads have cached.
+    pub(crate) fn slot_bytes(&self) -> usize {
+        let plain_pages = self.pages.len() - self.compressed.pages;
+        plain_pages * PAGE_LEN as usize * size_of::<Option<T>>()
+            + tree_bytes::<(u64, Page<T>)>(self.pages.len())
+            + self.compressed.bytes
+    }
+
+    /// Estimates the heap. `owned` gives the bytes that one value owns.
+    pub(crate) fn memory_bytes(&self, owned: impl Fn(&T) -> usize) -> usize {
+        let first = self.pages.range(self.compressed_before..).next().map_or(0, |(&number, _)| number);
+        let end = self.pages.last_key_value().map_or(0, |(&number, _)| number + 1);
+        let numbers = (first..end).step_by(((end - first) as usize).div_ceil(SAMPLES).max(1));
+        let pages = numbers.filter_map(|number| self.pages.range(number..).next());
+        let samples = pages.filter_map(|(_, page)| page.slots.iter().flatten().next());
+        self.slot_bytes() + extrapolate((self.len - self.compressed.values) as usize, samples.map(owned))
     }
 
     pub(crate) fn get(&self, number: u64) -> Option<&T> {
@@ -224,8 +260,11 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
         };
         self.compressed_before = self.compressed_before.max(number + 1);
         if let Some(page) = self.pages.get_mut(&number) {
-            page.compressed =
-                Some(Box::new(CompressedPage { row: compress(&Self::page_row(page)), decompressed: OnceLock::new() }));
+            let compressed = CompressedPage { row: compress(&Self::page_row(page)), decompressed: OnceLock::new() };
+            self.compressed.pages += 1;
+            self.compressed.values += page.live;
+            self.compressed.bytes += compressed.heap_bytes();
+            page.compressed = Some(Box::new(compressed));
             page.slots = Vec::new();
         }
         true

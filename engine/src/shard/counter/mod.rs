@@ -9,6 +9,7 @@ mod void_payment;
 use super::Shard;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
+use crate::storage::memory::vec_bytes;
 use crate::storage::table::Table;
 use crate::{
     BlockView, COUNTER_ENTRIES_MAX, CounterAccount, CounterCursor, CounterEntry, CounterEntryKind, CounterFilter,
@@ -37,6 +38,12 @@ pub(super) struct CounterRecord {
     reason: String,
     /// The blocks that the sale lifted, and that voiding it restores.
     lifted: Vec<BlockView>,
+}
+
+impl CounterRecord {
+    pub(super) fn heap_bytes(&self) -> usize {
+        vec_bytes(&self.entries) + self.reason.len() + vec_bytes(&self.lifted)
+    }
 }
 
 /// The part of a [`CounterEntry`] that its command decides.

@@ -58,7 +58,7 @@ impl Shard {
 
         for &code in codes {
             if !self.identity.claims.contains_key(&key(id, code)) {
-                self.identity.claims.insert(key(id, code), None);
+                self.identity.claims.insert(key(id, code), &None);
                 view.codes += 1;
             }
         }
@@ -72,7 +72,7 @@ impl Shard {
         let id = self.code_owner(id);
 
         for &code in codes {
-            if self.identity.claims.get(&key(id, code)) == Some(&None) {
+            if self.identity.claims.get(&key(id, code)) == Some(None) {
                 self.identity.claims.remove(key(id, code));
                 self.identity
                     .gates
@@ -86,8 +86,8 @@ impl Shard {
 
     pub(super) fn unused_codes(&self, id: QueueId, from: Fingerprint, count: u32) -> IdentityAnswer {
         let id = self.code_owner(id);
-        let claims = self.identity.claims.range(key(id, from)..=key(id, Fingerprint::MAX));
-        let mut rest = claims.map(|(&[_, high, low], user)| (join_u128([high, low]), user.is_none()));
+        let claims = self.identity.claims.iter_from(key(id, from)).take_while(|(key, _)| key[0] == id.row_key());
+        let mut rest = claims.map(|([_, high, low], user)| (join_u128([high, low]), user.is_none()));
         let scanned = rest.by_ref().take((count as usize).min(CODES_AT_ONCE_MAX));
         let unused = scanned.filter_map(|(code, is_unused)| is_unused.then_some(code)).collect();
         IdentityAnswer::UnusedCodes(unused, rest.next().map(|(code, _)| code))
@@ -101,11 +101,11 @@ impl Shard {
     ) -> Result<Outcome, Refusal> {
         self.permanent_showtime(id.showtime())?;
         let owner = self.code_owner(id);
-        let holder = *self.identity.claims.get(&key(owner, code)).ok_or(Denial::NoSuchCode)?;
+        let holder = self.identity.claims.get(&key(owner, code)).ok_or(Denial::NoSuchCode)?;
         let Some(holder) = holder else { return Ok(Outcome::Done) };
 
         self.keep_orders_of_code(id, code, holder);
-        self.identity.claims.insert(key(owner, code), None);
+        self.identity.claims.insert(key(owner, code), &None);
         let counts = self.identity.gates.get_or_default([owner.row_key()]);
         counts.codes_used = counts.codes_used.saturating_sub(1);
         self.disqualify(id, holder);
@@ -155,7 +155,7 @@ impl Shard {
                 self.leave_queue(&LeaveQueue { showtime: id.showtime(), user, ticket }, events)
                     .expect("the ticket is active");
             } else if showtime.queue.has_missed_call(ticket) {
-                self.identity.code_marks.insert(key(id, user.0), CodeMark::Revoked);
+                self.identity.code_marks.insert(key(id, user.0), &CodeMark::Revoked);
             }
         }
         for hold in self.holds_without_order(id, user) {
@@ -179,7 +179,7 @@ impl Shard {
 
     /// Whether staff took the code away with which this user had joined the queue.
     pub(crate) fn has_revoked_code(&self, id: QueueId, user: UserId) -> bool {
-        self.identity.code_marks.get(&key(id, user.0)) == Some(&CodeMark::Revoked)
+        self.identity.code_marks.get(&key(id, user.0)) == Some(CodeMark::Revoked)
     }
 
     pub(super) fn use_by_holder(&self, id: QueueId, holder: UserId) -> AccessCodeView {

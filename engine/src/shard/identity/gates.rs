@@ -95,7 +95,7 @@ impl Shard {
         let released = claim.filter(|&code| self.identity.released_orders.contains_key(&key(owner, code)));
         let mark = if is_shared { Some(CodeMark::Shared) } else { released.map(CodeMark::Released) };
         let claim = if is_shared { None } else { claim.map(|claim| key(owner, claim)) };
-        let before = claim.and_then(|claim| self.identity.claims.get(&claim).copied());
+        let before = claim.and_then(|claim| self.identity.claims.get(&claim));
         let holder = before.flatten();
         let other = holder.filter(|&other| self.identity.canonical_id(other) != self.identity.canonical_id(user));
         if is_shared {
@@ -120,9 +120,9 @@ impl Shard {
         if let Some(other) = other {
             self.disqualify(queue, other);
         }
-        claim.into_iter().for_each(|claim| self.identity.claims.insert(claim, Some(user)));
-        self.identity.passed.insert(key(queue, user.0), view.version);
-        self.identity.code_marks.set(key(queue, user.0), mark);
+        claim.into_iter().for_each(|claim| self.identity.claims.insert(claim, &Some(user)));
+        self.identity.passed.insert(key(queue, user.0), &view.version);
+        self.identity.code_marks.set(key(queue, user.0), mark.as_ref());
         if before == Some(None) {
             let counts = self.identity.gates.get_or_default([owner.row_key()]);
             counts.codes_used = counts.codes_used.saturating_add(1);
@@ -147,7 +147,7 @@ impl Shard {
 
     /// Whether this one id has passed the current version of the gate.
     pub(super) fn has_passed(&self, id: QueueId, user: UserId) -> bool {
-        let version = self.identity.gates.get(&[id.row_key()]).map(|view| &view.version);
+        let version = self.identity.gates.get(&[id.row_key()]).map(|view| view.version);
         version.is_some() && self.identity.passed.get(&key(id, user.0)) == version
     }
 }

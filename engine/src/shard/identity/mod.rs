@@ -12,6 +12,7 @@ mod shared_code;
 use super::Shard;
 use crate::group_state::Events;
 use crate::identity_store::account_store::AccountStore;
+use crate::storage::packed_map::PackedMap;
 use crate::storage::stored_map::StoredMap;
 use crate::{
     ErasureLevel, GateView, IdentityAnswer, IdentityCommand, IdentityQuery, Outcome, QueryStep, Refusal, ShardAnswer,
@@ -26,11 +27,11 @@ pub(super) struct IdentityState {
     pub(super) gates: StoredMap<[u64; 1], GateView>,
     /// The user who claimed each invitation code, mailbox or login; `None` for an unused code. Keyed by showtime and
     /// the credential's two 64-bit halves.
-    pub(super) claims: StoredMap<[u64; 3], Option<UserId>>,
+    pub(super) claims: PackedMap<Option<UserId>>,
     /// The gate version that each user has passed, keyed by showtime and user id.
-    pub(super) passed: StoredMap<[u64; 3], u64>,
+    pub(super) passed: PackedMap<u64>,
     /// What an access code still says about a user, keyed like `passed`.
-    pub(super) code_marks: StoredMap<[u64; 3], CodeMark>,
+    pub(super) code_marks: PackedMap<CodeMark>,
     /// The orders of the former holders of each released access code, keyed like `claims`.
     pub(super) released_orders: StoredMap<[u64; 3], Vec<crate::OrderId>>,
     /// The guests merged into each account.

@@ -164,10 +164,9 @@ impl Shard {
 
         let IdentityState { claims, passed, code_marks, released_orders, .. } = &mut self.identity;
         let keys: Vec<_> = claims
-            .with_prefix(&[id.0])
-            .map(|it| *it.0)
-            .chain(passed.with_prefix(&[id.0]).map(|it| *it.0))
-            .chain(code_marks.with_prefix(&[id.0]).map(|it| *it.0))
+            .keys_of(id.0)
+            .chain(passed.keys_of(id.0))
+            .chain(code_marks.keys_of(id.0))
             .chain(released_orders.with_prefix(&[id.0]).map(|it| *it.0))
             .take(BATCH_LEN)
             .collect();

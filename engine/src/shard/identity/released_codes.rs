@@ -34,7 +34,7 @@ impl Shard {
         let mut orders = BTreeSet::<OrderId>::new();
         for gate in gates {
             for one in self.identity.linked_ids(user) {
-                if let Some(&CodeMark::Released(code)) = self.identity.code_marks.get(&key(gate, one.0)) {
+                if let Some(CodeMark::Released(code)) = self.identity.code_marks.get(&key(gate, one.0)) {
                     let key = key(self.code_owner(gate), code);
                     if self.holder_of_code(&key).is_some_and(|holder| self.identity.canonical_id(holder) == buyer) {
                         orders.extend(self.identity.released_orders.get(&key).into_iter().flatten());
@@ -57,6 +57,6 @@ impl Shard {
     }
 
     fn holder_of_code(&self, key: &[u64; 3]) -> Option<UserId> {
-        self.identity.claims.get(key).copied().flatten()
+        self.identity.claims.get(key).flatten()
     }
 }

@@ -63,7 +63,7 @@ impl Shard {
 
     /// Whether the sale needs a code now, and the user has entered only the shared one.
     pub(super) fn depends_on_shared_code(&self, id: QueueId, user: UserId) -> bool {
-        let is_marked = |one: UserId| self.identity.code_marks.get(&key(id, one.0)) == Some(&CodeMark::Shared);
+        let is_marked = |one: UserId| self.identity.code_marks.get(&key(id, one.0)) == Some(CodeMark::Shared);
         let has_own_code = |one: UserId| self.has_passed(id, one) && !is_marked(one);
         self.identity.gates.get(&[id.row_key()]).is_some_and(|view| view.gate.admits == SaleAudience::Invited)
             && self.identity.linked_ids(user).any(is_marked)

@@ -38,17 +38,16 @@ impl Notifications {
     /// Stores or removes a contact.
     fn set_contact(&mut self, key: [u64; 3], contact: Option<&Contact>) {
         self.contact_times.remove(key);
-        if let Some(entry) = self.contacts.remove(key).and_then(|before| index_entry(key, &before)) {
+        if let Some(entry) = self.contacts.get(&key).and_then(|before| index_entry(key, &before)) {
             self.contacts_by_address.remove(&entry);
         }
-        if let Some(contact) = contact {
-            self.contacts_by_address.extend(index_entry(key, contact));
-            self.contacts.insert(key, contact.clone());
-        }
+        self.contacts_by_address.extend(contact.and_then(|contact| index_entry(key, contact)));
+        self.contacts.set(key, contact);
     }
 
     pub(in crate::shard) fn load_contact_index(&mut self) {
-        self.contacts_by_address = self.contacts.iter().filter_map(|(key, it)| index_entry(*key, it)).collect();
+        self.contacts_by_address =
+            self.contacts.iter_from([0; 3]).filter_map(|(key, it)| index_entry(key, &it)).collect();
     }
 }
 
@@ -66,7 +65,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn buyer_contact(&self, id: ShowtimeId, user: UserId) -> Option<&Contact> {
+    pub(crate) fn buyer_contact(&self, id: ShowtimeId, user: UserId) -> Option<Contact> {
         self.notifications.contacts.get(&key(id, user))
     }
 
@@ -79,7 +78,7 @@ impl Shard {
     ) {
         self.update_notifications(id, |all| all.set_contact(key(id, user), contact));
         if self.state.rules().erases_mentions && contact.is_some_and(|it| it.email.is_some()) {
-            self.notifications.contact_times.insert(key(id, user), given_at);
+            self.notifications.contact_times.insert(key(id, user), &given_at);
         }
     }
 
@@ -88,13 +87,15 @@ impl Shard {
         let Notifications { contacts, contacts_by_address, .. } = &self.notifications;
         let hash = address.0 as u64;
         let keys = contacts_by_address.range((hash, [0; 3])..=(hash, [u64::MAX; 3])).map(|entry| entry.1);
-        keys.filter(move |key| contacts[key].email.as_deref().map(ExactAddress::of) == Some(address))
-            .map(|[showtime, high, low]| (ShowtimeId(showtime), UserId(u128::from(high) << 64 | u128::from(low))))
+        keys.filter(move |key| {
+            contacts.get(key).and_then(|it| it.email).is_some_and(|it| ExactAddress::of(&it) == address)
+        })
+        .map(|[showtime, high, low]| (ShowtimeId(showtime), UserId(u128::from(high) << 64 | u128::from(low))))
     }
 
     /// When a buyer gave their email address. Below level 4 no time is stored, and this returns the earliest one.
     pub(crate) fn contact_given_at(&self, id: ShowtimeId, user: UserId) -> Timestamp {
-        self.notifications.contact_times.get(&key(id, user)).copied().unwrap_or(Timestamp(0))
+        self.notifications.contact_times.get(&key(id, user)).unwrap_or(Timestamp(0))
     }
 
     pub(crate) fn remove_contact(&mut self, id: ShowtimeId, user: UserId) {
@@ -103,18 +104,15 @@ impl Shard {
 
     /// Removes one batch of a showtime's contacts, and returns whether any are left.
     pub(crate) fn erase_contacts(&mut self, id: ShowtimeId) -> bool {
-        let some = self.notifications.contacts.with_prefix(&[id.0]).take(self.state.bounds.ended_per_step);
-        some.map(|(key, _)| *key)
-            .collect::<Vec<_>>()
-            .into_iter()
-            .for_each(|key| self.notifications.set_contact(key, None));
-        self.notifications.contacts.with_prefix(&[id.0]).next().is_some()
+        let some = self.notifications.contacts.keys_of(id.0).take(self.state.bounds.ended_per_step);
+        some.collect::<Vec<_>>().into_iter().for_each(|key| self.notifications.set_contact(key, None));
+        self.notifications.contacts.keys_of(id.0).next().is_some()
     }
 
     pub(crate) fn contact_of(&self, id: ShowtimeId, number: TicketNumber) -> Option<(TicketView, Contact)> {
         let showtime = self.showtimes.get(&id)?;
         let contact = self.buyer_contact(id, showtime.queue.owner(number)?)?;
-        Some((self.ticket_view(showtime, number), contact.clone()))
+        Some((self.ticket_view(showtime, number), contact))
     }
 
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> QueryStep<Self> {
@@ -122,7 +120,7 @@ impl Shard {
         if let Some(ballot) = ballot.filter(|ballot| !ballot.has_given_up()) {
             return QueryStep::Answer(ShardAnswer::Reachable(ballot.reachable(from, to)));
         }
-        let has_contacts = self.notifications.contacts.with_prefix(&[id.0]).next().is_some();
+        let has_contacts = self.notifications.contacts.keys_of(id.0).next().is_some();
         let showtime = if has_contacts || ballot.is_some() { self.showtimes.get(&id) } else { None };
         let Some(showtime) = showtime else { return QueryStep::Answer(ShardAnswer::Reachable(Reachable::default())) };
         let to = to.min(showtime.queue.head.joined);

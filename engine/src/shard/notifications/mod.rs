@@ -8,6 +8,7 @@ mod orders;
 use super::Shard;
 use super::deadlines::Due;
 use crate::group_state::Events;
+use crate::storage::packed_map::PackedMap;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{Contact, HolderMessage, LanguageCode, Millis, OrderId, ShowtimeId, Timestamp};
@@ -28,9 +29,9 @@ pub(super) struct Notifications {
     /// The number of recipients of each announcement sent from level 4, by showtime and index.
     pub(super) recipients: StoredMap<[u64; 2], u64>,
     /// Contact details by showtime and user id.
-    pub(super) contacts: StoredMap<[u64; 3], Contact>,
+    pub(super) contacts: PackedMap<Contact>,
     /// When each contact with an email address was given, so that a repeated erasure leaves later ones.
-    pub(super) contact_times: StoredMap<[u64; 3], Timestamp>,
+    pub(super) contact_times: PackedMap<Timestamp>,
     /// The truncated hash of each contact's email address, with the contact's key. Derived.
     contacts_by_address: std::collections::BTreeSet<(u64, [u64; 3])>,
     /// Non-default languages, by order counter.
@@ -43,7 +44,7 @@ impl Notifications {
         let schedule = self.schedules.get(&[id.0])?;
         let announcement = schedule.announcements.front().map(|_| schedule.step_at);
         let contacts =
-            self.contacts.with_prefix(&[id.0]).next().and(schedule.contacts_end()).map(|at| at.max(schedule.step_at));
+            self.contacts.keys_of(id.0).next().and(schedule.contacts_end()).map(|at| at.max(schedule.step_at));
         [schedule.remind_at, announcement, contacts].into_iter().flatten().min()
     }
 
@@ -88,7 +89,7 @@ impl Shard {
         {
             return Err(format!("{} has notification state but does not exist", ShowtimeId(id)));
         }
-        if self.notifications.contact_times.keys().any(|key| !contacts.contains_key(key)) {
+        if self.notifications.contact_times.keys().any(|key| !contacts.contains_key(&key)) {
             return Err("a contact time has no contact".into());
         }
         if self.notifications.recipients.keys().any(|key| !messages.contains_key(key)) {

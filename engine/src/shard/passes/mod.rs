@@ -19,6 +19,7 @@ use super::Shard;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
 use crate::storage::attributes::attributes;
+use crate::storage::memory::vec_bytes;
 use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
 use crate::{
@@ -81,6 +82,13 @@ pub(super) struct StoredLines {
     lines: Vec<StoredLine>,
     transfers: Vec<PassTransfer>,
     promo: Option<PromoUse>,
+}
+
+impl StoredLines {
+    pub(super) fn heap_bytes(&self) -> usize {
+        let scans: usize = self.lines.iter().map(|line| vec_bytes(&line.scans)).sum();
+        vec_bytes(&self.lines) + scans + vec_bytes(&self.transfers)
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

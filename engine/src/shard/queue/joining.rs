@@ -4,12 +4,6 @@ use super::drawing::leaf_of;
 use super::ticket::{Flag, Ticket};
 use super::{PAGE_LEN, Queue, TicketStanding};
 use crate::{TicketNumber, Timestamp, UserId};
-use std::hash::BuildHasher;
-
-/// The hash of a buyer in the index of tickets.
-pub(super) fn hash_of(user: UserId) -> u64 {
-    crate::storage::lookup::hasher(0x6c69_6e65).hash_one(user.0)
-}
 
 impl Queue {
     /// Issues a new ticket. The caller has checked that the buyer has no active ticket and that the queue is not full.
@@ -24,10 +18,7 @@ impl Queue {
         self.head.report.joined += 1;
         let number = TicketNumber(self.head.joined);
         let index = (number.0 - 1) as usize;
-        if index.is_multiple_of(PAGE_LEN) {
-            self.pages.push(Vec::new());
-        }
-        self.pages[index / PAGE_LEN].push(Ticket::new(user));
+        self.pages.push(index, Ticket::new(user));
         self.dirty.insert((index / PAGE_LEN) as u64);
         let before = self.put_index(number.0 as u32, user);
         assert!(before.is_none_or(|before| self.standing(before).is_over()), "{user} has a ticket already");
@@ -41,17 +32,9 @@ impl Queue {
         number
     }
 
-    /// Indexes a ticket by its owner. Returns the owner's previous ticket.
+    /// Indexes a ticket by its owner. Returns the owner's previous ticket, unless that has been packed.
     pub(super) fn put_index(&mut self, number: u32, user: UserId) -> Option<TicketNumber> {
-        let pages = &self.pages;
-        let owner = |&number: &u32| {
-            let index = number as usize - 1;
-            pages[index / PAGE_LEN][index % PAGE_LEN].user()
-        };
-        let hash = hash_of(user);
-        let before = self.index.remove(hash, |number| owner(number) == user);
-        self.index.insert(hash, number, |number| hash_of(owner(number)));
-        before.map(|number| TicketNumber(u64::from(number)))
+        self.index.put(number, user, &self.pages).map(|number| TicketNumber(u64::from(number)))
     }
 
     /// Clears the positions of tickets that were abandoned while the queue was closed and not yet drawn. The draw will

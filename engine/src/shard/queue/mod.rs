@@ -7,7 +7,8 @@
 //! One file per topic: [`ticket`] (stored format), [`joining`] (joining and leaving), [`drawing`] (opening and draw
 //! proofs), [`admission`] (rate limit and steps), [`gaps`] (abandoned positions), [`claims`] (sessions and missed
 //! claims), [`returned`] (buyers who return after a missed call), [`presence`] (idle detection), [`progress`] (funnel
-//! stages), [`profile`] (the public count), [`winners`] (a ballot's promise), [`rows`] and [`audit`].
+//! stages), [`profile`] (the public count), [`winners`] (a ballot's promise), [`ticket_pages`] and
+//! [`owner_index`] (memory layout), [`rows`] and [`audit`].
 
 pub(super) mod admission;
 mod audit;
@@ -15,22 +16,24 @@ mod claims;
 mod drawing;
 mod gaps;
 mod joining;
+mod owner_index;
 mod presence;
 mod profile;
 mod progress;
 mod returned;
 mod rows;
 mod ticket;
+mod ticket_pages;
 mod winners;
 
 use crate::bounds::Bounds;
 use crate::draw::Shuffle;
 use crate::merkle::{Frontier, Hash};
-use crate::storage::lookup::Index;
+use crate::storage::memory::tree_bytes;
 use crate::storage::table::Table;
 use crate::{Calls, Method, QueueReport, QueueState, Rules, TicketNumber, TicketState, Timestamp, UserId};
 use gaps::Gaps;
-use joining::hash_of;
+use owner_index::OwnerIndex;
 use presence::Presence;
 use returned::Returned;
 use serde::{Deserialize, Serialize};
@@ -39,11 +42,14 @@ use ticket::{Flag, Ticket};
 
 pub(crate) use admission::Step;
 pub(crate) use progress::Progress;
-pub(crate) use rows::{TABLES, TICKETS, TicketPages};
+pub(crate) use rows::{TABLES, TICKETS};
+pub(crate) use ticket_pages::TicketPages;
 pub(crate) use winners::WinnerPlaces;
 
 /// Tickets per page.
 const PAGE_LEN: usize = 1_024;
+/// The heap of a called or admitted buyer's deadline and entries in the indexes of presence.
+const ACTIVE_BUYER_BYTES: usize = 128;
 
 /// The range of queue positions called in one step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,9 +117,8 @@ pub(crate) struct Drawn {
 /// A showtime's queue.
 pub(crate) struct Queue {
     pub(crate) head: QueueHead,
-    pages: Vec<Vec<Ticket>>,
-    /// Ticket numbers by owner. Only looked up, never iterated.
-    index: Index<u32>,
+    pages: TicketPages,
+    index: OwnerIndex,
     segments: Table<Segment>,
     /// Positions beyond the cursor whose tickets were abandoned.
     gaps: Gaps,
@@ -209,8 +214,8 @@ impl Queue {
         };
         Self {
             head,
-            pages: Vec::new(),
-            index: Index::new(bounds),
+            pages: TicketPages::default(),
+            index: OwnerIndex::new(bounds),
             segments: Table::default(),
             gaps: Gaps::default(),
             unplaced: BTreeSet::new(),
@@ -231,26 +236,40 @@ impl Queue {
         }
     }
 
-    fn ticket(&self, number: TicketNumber) -> Option<&Ticket> {
-        let index = usize::try_from(number.0.checked_sub(1)?).ok()?;
-        self.pages.get(index / PAGE_LEN)?.get(index % PAGE_LEN)
+    /// Runs one step of packing an idle queue, which changes no row. Returns `false` if nothing was left to pack.
+    pub(crate) fn pack(&mut self) -> bool {
+        self.index.pack(&self.pages) || self.pages.pack()
+    }
+
+    /// Estimates the heap.
+    pub(crate) fn memory_bytes(&self) -> usize {
+        self.pages.memory_bytes()
+            + self.index.memory_bytes()
+            + self.segments.slot_bytes()
+            + self.presence.last_seen.slot_bytes()
+            + self.returned.tickets.slot_bytes()
+            + tree_bytes::<u64>(self.unplaced.len())
+            + self.head.active as usize * ACTIVE_BUYER_BYTES
+    }
+
+    fn ticket(&self, number: TicketNumber) -> Option<Ticket> {
+        self.pages.get(usize::try_from(number.0.checked_sub(1)?).ok()?)
     }
 
     fn ticket_mut(&mut self, number: TicketNumber) -> &mut Ticket {
         let index = (number.0 - 1) as usize;
         self.dirty.insert((index / PAGE_LEN) as u64);
-        &mut self.pages[index / PAGE_LEN][index % PAGE_LEN]
+        self.pages.get_mut(index)
     }
 
     /// The owner of a ticket.
     pub(crate) fn owner(&self, number: TicketNumber) -> Option<UserId> {
-        self.ticket(number).map(Ticket::user)
+        self.ticket(number).map(|ticket| ticket.user())
     }
 
     /// A buyer's most recent ticket.
     pub(crate) fn ticket_of(&self, user: UserId) -> Option<TicketNumber> {
-        let same = |&number: &u32| self.owner(TicketNumber(u64::from(number))) == Some(user);
-        self.index.find(hash_of(user), same).map(|&number| TicketNumber(u64::from(number)))
+        self.index.find(user, &self.pages).map(|number| TicketNumber(u64::from(number)))
     }
 
     /// Whether queue positions are known.
@@ -409,13 +428,13 @@ impl Queue {
         self.tickets().filter(move |(_, ticket)| is_inside(ticket)).map(|(n, t)| (n, Timestamp(t.detail())))
     }
 
-    fn tickets(&self) -> impl Iterator<Item = (TicketNumber, &Ticket)> {
-        self.pages.iter().flatten().zip(1..).map(|(ticket, number)| (TicketNumber(number), ticket))
+    fn tickets(&self) -> impl Iterator<Item = (TicketNumber, Ticket)> {
+        self.pages.iter().zip(1..).map(|(ticket, number)| (TicketNumber(number), ticket))
     }
 
     /// The owner of each ticket.
     pub(crate) fn owners(&self) -> impl Iterator<Item = UserId> {
-        self.pages.iter().flatten().map(Ticket::user)
+        self.pages.iter().map(|ticket| ticket.user())
     }
 }
 

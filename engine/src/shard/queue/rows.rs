@@ -2,12 +2,13 @@
 
 use super::gaps::Gaps;
 use super::presence::Reports;
-use super::ticket::{Flag, Ticket};
+use super::ticket::Flag;
+use super::ticket_pages::{self, TicketPages};
 use super::{PAGE_LEN, Queue};
 use crate::TicketNumber;
 use crate::draw::Shuffle;
 use crate::group_state::TICKETS_MAX;
-use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_value};
+use crate::row::{CorruptRow, Row, row_value};
 use crate::storage::schema::{KeyPrefix, Schema, TableDef, table};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -25,18 +26,18 @@ pub(crate) const TABLES: Schema<Queue> = Schema(&[
 
 /// Pages of queue tickets, which outlive their showtime during a purge.
 pub(crate) const TICKETS: TableDef<Queue> = TableDef {
-    id: 0x20,
-    write_all: |queue, prefix, rows| write_pages(&queue.pages, prefix, rows),
+    id: ticket_pages::TABLE,
+    write_all: |queue, prefix, rows| queue.pages.write_all(showtime_of(prefix), rows),
     write_dirty: |queue, prefix, rows| {
         for page in std::mem::take(&mut queue.dirty) {
-            rows.put(prefix.key(&[page]), page_row(&queue.pages[page as usize]));
+            queue.pages.write_page(page as usize, showtime_of(prefix), rows);
         }
     },
-    load: |queue, _, row| load_page(&mut queue.pages, row),
+    load: |queue, _, row| queue.pages.load(row),
 };
 
-fn tickets_of(showtime: u64) -> KeyPrefix {
-    KeyPrefix { table: TICKETS.id, showtime: Some(showtime) }
+fn showtime_of(prefix: KeyPrefix) -> u64 {
+    prefix.showtime.expect("a queue belongs to a showtime")
 }
 
 /// Small fields stored in their own row, because the head's stored format cannot be extended.
@@ -47,66 +48,10 @@ struct Attendance {
     sells_openly: bool,
 }
 
-fn page_row(page: &[Ticket]) -> Vec<u8> {
-    let mut value = Vec::with_capacity(1 + 24 * page.len());
-    value.push(ROW_VERSION);
-    for ticket in page {
-        value.extend_from_slice(&ticket.user);
-        value.extend_from_slice(&ticket.packed.to_le_bytes());
-    }
-    value
-}
-
-fn write_pages(pages: &[Vec<Ticket>], prefix: KeyPrefix, rows: &mut RowWriter) {
-    for (number, page) in pages.iter().enumerate() {
-        rows.put(prefix.key(&[number as u64]), page_row(page));
-    }
-}
-
-fn load_page(pages: &mut Vec<Vec<Ticket>>, row: &Row) -> Result<(), CorruptRow> {
-    let [_, page] = row.key_parts()?;
-    let (tickets, rest) = row.payload()?.as_chunks::<24>();
-    let before = pages.last().map_or(PAGE_LEN, Vec::len);
-    if page != pages.len() as u64 || before != PAGE_LEN || tickets.len() > PAGE_LEN || !rest.is_empty() {
-        return Err(row.corrupt("a page of tickets is missing, misplaced or misshapen"));
-    }
-    let mut loaded = Vec::with_capacity(tickets.len());
-    for ticket in tickets {
-        let mut user = [0; 16];
-        user.copy_from_slice(&ticket[..16]);
-        let packed = u64::from_le_bytes(*ticket.last_chunk().expect("8 is less than 24"));
-        loaded.push(Ticket { user, packed });
-    }
-    pages.push(loaded);
-    Ok(())
-}
-
-/// The pages of tickets that a purge has yet to delete.
-#[derive(Debug, Default)]
-pub(crate) struct TicketPages(Vec<Vec<Ticket>>);
-
-impl TicketPages {
-    pub(crate) fn write_all(&self, showtime: u64, rows: &mut RowWriter) {
-        write_pages(&self.0, tickets_of(showtime), rows);
-    }
-
-    pub(crate) fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
-        load_page(&mut self.0, row)
-    }
-
-    /// Deletes the last `count` pages and their rows. Returns whether any pages remain.
-    pub(crate) fn remove_last(&mut self, count: usize, showtime: u64, rows: &mut RowWriter) -> bool {
-        let left = self.0.len().saturating_sub(count);
-        (left..self.0.len()).for_each(|page| rows.remove(tickets_of(showtime).key(&[page as u64])));
-        self.0.truncate(left);
-        left > 0
-    }
-}
-
 impl Queue {
     /// Takes the tickets out of a queue that is being purged. Afterwards the queue is fit only for listing its rows.
     pub(crate) fn take_tickets(&mut self) -> TicketPages {
-        TicketPages(std::mem::take(&mut self.pages))
+        std::mem::take(&mut self.pages)
     }
 
     /// Omits the row if all fields have their defaults, as they do below level 3.
@@ -135,7 +80,7 @@ impl Queue {
 
     /// Rebuilds the derived state once the head, tickets and segments are loaded.
     pub(crate) fn finish_load(&mut self) -> Result<(), String> {
-        let count = self.tickets().count() as u64;
+        let count = self.pages.len() as u64;
         if count != self.head.joined || count > TICKETS_MAX {
             return Err(format!("{count} tickets of {}", self.head.joined));
         }

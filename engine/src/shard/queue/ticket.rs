@@ -34,6 +34,11 @@ impl Ticket {
         Self { user: user.0.to_le_bytes(), packed: 0 }
     }
 
+    /// Rebuilds a ticket from its owner, the number of its flag, and its detail.
+    pub(super) fn from_parts(user: [u8; 16], flag: u8, detail: u64) -> Self {
+        Self { user, packed: detail << 3 | u64::from(flag) }
+    }
+
     pub(super) fn user(&self) -> UserId {
         UserId(u128::from_le_bytes(self.user))
     }

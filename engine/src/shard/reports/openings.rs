@@ -8,7 +8,7 @@ use crate::{Opening, QueueState, ShardAnswer, ShowtimeId, Timestamp};
 const OPENINGS_MAX: usize = 1_000;
 
 impl Shard {
-    /// `found` covers the showtimes up to `after`. A showtime is never compressed before its opening.
+    /// `found` covers the showtimes up to `after`. A showtime is never compressed before its scheduled opening.
     pub(in crate::shard) fn openings(
         &self,
         until: Timestamp,

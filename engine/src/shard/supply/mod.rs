@@ -121,7 +121,7 @@ impl Shard {
         }
     }
 
-    /// Applies the rule to the tours that are on sale when the group reaches its level. Their dates are never compressed.
+    /// Applies the rule to the tours that are on sale when the group reaches its level. Until then, their dates are not compressed.
     pub(super) fn start_checking_supply(&mut self) {
         let dates = self.tours.all.keys().flat_map(|tour| self.showtimes.unclosed(tour.date_ids()));
         for id in Vec::from_iter(dates.map(|date| date.id)) {

@@ -181,3 +181,85 @@ fn openings_ignore_ended_sales() {
     }
     assert_eq!(shard.openings(Timestamp(6 * DAY)), []);
 }
+
+/// Runs a script, then writes the rows so that every idle showtime can be compressed.
+fn world_after(bounds: Bounds, lines: &str) -> World {
+    let mut world = World::with_bounds(bounds);
+    world.is_checked = false;
+    commands::script(&mut world, lines);
+    world.shard.drain_dirty();
+    world
+}
+
+#[test]
+fn tour_that_nobody_closed_is_compressed_after_its_last_date() {
+    let lines = "0s org tour create fifo; 0s org repeat 2 sale fifo on=date{}; 0s org repeat 2 tour join on=date{}; \
+                 1s org start 100s v1 on=date1; 1s org start 900s v1 on=date2; 2s ann join on=round1";
+    let [mut compressed, mut plain] = [(); 2].map(|()| world_after(Bounds::PRODUCTION, lines));
+    compress_before(&mut compressed.shard, Timestamp(899_000));
+    assert_eq!(compressed.shard.showtimes.uncompressed_count(), 3, "a date is still to come");
+    compress_before(&mut compressed.shard, Timestamp(900_000));
+    assert_eq!(compressed.shard.showtimes.uncompressed_count(), 0);
+
+    for line in ["1000s bob join on=date2", "1000s bob claim on=round1", "1000s bob hold A1 on=date2"] {
+        assert_eq!(compressed.run(line), plain.run(line));
+    }
+    assert_eq!(compressed.shard.digest(), plain.shard.digest());
+    compressed.shard.audit().unwrap();
+}
+
+#[test]
+fn sale_that_nobody_opened_is_compressed_unless_it_is_scheduled() {
+    let mut shard = Shard::new(GROUP);
+    for (number, opens_at) in [(1, None), (2, Some(Timestamp(DAY)))] {
+        let create = CreateShowtime {
+            showtime: ShowtimeId::new(GROUP, number),
+            organisation: OrganisationId(1),
+            seat_map: small_venue(),
+            prices: vec![eur(5_000), eur(3_000), eur(1_000)],
+            sale: Sale { opens_at, ..Sale::default() },
+            draw_secret: [1; 32],
+        };
+        send(&mut shard, number, ShardCommand::CreateShowtime(create)).unwrap();
+    }
+    shard.drain_dirty();
+    compress_all(&mut shard);
+    let active = shard.showtimes.after(None, None).filter_map(|(id, showtime, _)| showtime.map(|_| id));
+    assert_eq!(Vec::from_iter(active), [ShowtimeId::new(GROUP, 2)]);
+}
+
+#[test]
+fn waitlist_of_a_sale_that_nobody_closed_is_compressed() {
+    let lines = "0s org sale passthrough waitlist=yes; 1s org block A1 A2 A3 A4 A5 A6 A7 A8; \
+                 2s u{} repeat 70 waitlist 1 category=front";
+    let [mut compressed, mut plain] = [(); 2].map(|()| world_after(Bounds::PRODUCTION, lines));
+    compress_all(&mut compressed.shard);
+    assert_eq!(compressed.shard.showtimes.uncompressed_count(), 0);
+    assert_eq!(compressed.shard.entries.pages_uncompressed(), 1, "the last page is not full");
+
+    let traces = ShardQuery::Identity(IdentityQuery::Traces(user_id("u7")));
+    assert_eq!(compressed.shard.query(&traces), plain.shard.query(&traces));
+    let line = "3s org unblock A1 A2";
+    assert_eq!(compressed.run(line), plain.run(line));
+    assert_eq!(compressed.shard.holds.len(), 2, "two entries have an offer");
+    assert_eq!(compressed.shard.digest(), plain.shard.digest());
+    compressed.shard.audit().unwrap();
+}
+
+#[test]
+fn idle_queue_that_cannot_be_compressed_is_packed() {
+    let lines = "0s org sale fifo prequeue=0s opens=900s; 1s u{} repeat 2100 join; 2s u7 leave; 2s u1500 leave";
+    let [mut packed, mut plain] = [(); 2].map(|()| world_after(Bounds::SMALL, lines));
+    let queue_bytes = |world: &World| world.shard.showtimes[&showtime_id()].queue.memory_bytes();
+    compress_all(&mut packed.shard);
+    assert!(queue_bytes(&packed) < 22 * 2_100 && queue_bytes(&plain) > 28 * 2_100);
+    assert!(packed.shard.rows() == plain.shard.rows());
+
+    // A later ticket replaces a packed one, also once it is packed itself.
+    for line in ["3s u7 join", "3s u8 join", "3s u9 leave", "3s ann join", "4s u7 show ticket", "901s u1 show ticket"] {
+        assert_eq!(packed.run(line), plain.run(line));
+        assert!(packed.shard.drain_dirty() == plain.shard.drain_dirty(), "other rows after {line}");
+        compress_all(&mut packed.shard);
+    }
+    packed.shard.audit().unwrap();
+}
