@@ -24,7 +24,7 @@ use anyhow::Context;
 use cli::{Cli, Command, VERSION};
 use config::Invocation;
 use futures::future::OptionFuture;
-use process::{exit_code, logging, network, print, traces};
+use process::{allocator, exit_code, logging, network, print, traces};
 use rustix::fs::Mode;
 use std::process::ExitCode;
 use tools::{capacity, draw, plan};
@@ -54,7 +54,8 @@ fn main() -> ExitCode {
 
 fn run_to_end(cli: Cli) -> anyhow::Result<ExitCode> {
     network::install();
-    let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
+    let runtime =
+        tokio::runtime::Builder::new_multi_thread().on_thread_park(allocator::collect_if_due).enable_all().build()?;
     let done = runtime.block_on(async {
         let tracing = cli.command.as_ref().and_then(traces::Tracing::of);
         let flush = tracing.map(|tracing| tracing.start().map_err(exit_code::invalid_config)).transpose()?;

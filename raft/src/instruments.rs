@@ -133,6 +133,14 @@ impl CheckpointStore for TimedStore {
         self.store.commit_anew()
     }
 
+    fn should_drop_cache(&self) -> bool {
+        self.store.should_drop_cache()
+    }
+
+    fn drop_cache(&self) -> BoxFuture<'_, io::Result<()>> {
+        self.store.drop_cache()
+    }
+
     fn shut_out_below(&self, level: Level) -> io::Result<()> {
         self.store.shut_out_below(level)
     }

@@ -3,6 +3,7 @@
 mod enrolment;
 
 use crate::cli::NodeArgs;
+use crate::process::allocator::CollectingSpawner;
 use crate::process::exit_code::{self, invalid_config};
 use crate::process::metrics;
 use crate::process::shutdown::shutdown_signal;
@@ -19,7 +20,7 @@ use tonic::transport::server::TcpIncoming;
 use vestibule_raft::data::{Aside, DataDir};
 use vestibule_raft::node::metrics::NodeMetrics;
 use vestibule_raft::node::{Expulsion, Node, NodeConfig, NodeOptions, NodeSeams, StartError};
-use vestibule_raft::seams::{CheckpointStore, Clock, ProcessMemory, SystemClock, SystemIds, ThreadSpawner};
+use vestibule_raft::seams::{CheckpointStore, Clock, ProcessMemory, SystemClock, SystemIds};
 use vestibule_raft::types::NodeId;
 
 /// How often a node with quarantined checkpoints checks whether their data has been recovered.
@@ -64,7 +65,7 @@ pub(crate) async fn start(
     let mut seams = NodeSeams {
         clock,
         connector: security.connector(),
-        spawner: Arc::new(ThreadSpawner),
+        spawner: Arc::new(CollectingSpawner),
         disk: data.wal_disk()?,
         store,
         owner: data.owner(),

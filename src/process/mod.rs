@@ -4,6 +4,7 @@
 #[macro_use]
 pub(crate) mod print;
 
+pub(crate) mod allocator;
 pub(crate) mod exit_code;
 pub(crate) mod logging;
 pub(crate) mod metrics;

@@ -24,6 +24,9 @@ use vestibule_engine::{CorruptRow, GroupId, LEVEL_MAX, Row, check_not_outdated, 
 /// The pause after a checkpoint is this multiple of its duration, capped at `INTERVALS_MAX` intervals.
 const PAUSE_FACTOR: u32 = 30;
 const INTERVALS_MAX: u32 = 12;
+/// The store's cache is kept for this multiple of the time that dropping it took, and at least for `CACHE_KEPT_MIN`.
+const CACHE_KEPT_FACTOR: u32 = 100;
+const CACHE_KEPT_MIN: Duration = Duration::from_secs(60);
 
 /// A job whose caller awaits the result.
 pub(super) type Job = Box<dyn for<'a> FnOnce(&'a mut Checkpointer) -> BoxFuture<'a, ()> + Send>;
@@ -54,6 +57,7 @@ pub(super) struct Checkpointer {
     pub(super) outage: Option<Outage>,
     /// The times at which corruption forced a rebuild of the store.
     pub(super) repairs: Vec<Instant>,
+    pub(super) keeps_cache_until: Option<Instant>,
     pub(super) all_attached: Arc<AtomicBool>,
     pub(super) dirty_bytes: Arc<DirtyBytes>,
     pub(super) page_bytes: Arc<AtomicUsize>,
@@ -103,7 +107,29 @@ impl Checkpointer {
         if self.outage.is_some() {
             return self.try_rebuild().await;
         }
-        self.save_all().await.or_else(|error| self.handle_store_error(error))
+        let written = async {
+            self.save_all().await?;
+            self.drop_cache_if_due().await
+        };
+        written.await.or_else(|error| self.handle_store_error(error))
+    }
+
+    /// Frees the store's copies of rows. Readers and receivers of snapshots are unaffected, since they hold only keys.
+    async fn drop_cache_if_due(&mut self) -> io::Result<()> {
+        let begun = Instant::now();
+        // If the store then fails, it can be rebuilt only once all groups are in memory.
+        let is_due = self.store.should_drop_cache()
+            && self.all_attached.load(Ordering::Relaxed)
+            && self.keeps_cache_until.is_none_or(|until| until <= begun);
+        if is_due
+            && let Some(attached) = self.attached.values().next()
+            && attached.log.has_room_for_checkpoint(0).await?
+        {
+            self.store.drop_cache().await?;
+            let kept = begun.elapsed().saturating_mul(CACHE_KEPT_FACTOR).max(CACHE_KEPT_MIN);
+            self.keeps_cache_until = Some(Instant::now() + kept);
+        }
+        Ok(())
     }
 
     pub(super) fn page_bytes(&self) -> usize {

@@ -151,6 +151,7 @@ impl Checkpoints {
             attached,
             outage: None,
             repairs: Vec::new(),
+            keeps_cache_until: None,
             all_attached: all_attached.clone(),
             dirty_bytes: dirt.clone(),
             page_bytes: page_bytes.clone(),

@@ -33,9 +33,22 @@ struct MemoryStore {
     fail_flush: AtomicBool,
     /// Whether the next look-up finds damage.
     corrupt_next_get: AtomicBool,
+    /// Whether the store asks for its cache to be dropped.
+    has_large_cache: AtomicBool,
+    /// How often the checkpointer has asked about that, and how often it has dropped the cache.
+    cache_checks: AtomicUsize,
+    cache_drops: AtomicUsize,
 }
 
 impl CheckpointStore for MemoryStore {
+    fn should_drop_cache(&self) -> bool {
+        self.cache_checks.fetch_add(1, Ordering::Relaxed);
+        self.has_large_cache.load(Ordering::Relaxed)
+    }
+    fn drop_cache(&self) -> BoxFuture<'_, io::Result<()>> {
+        self.cache_drops.fetch_add(1, Ordering::Relaxed);
+        std::future::ready(Ok(())).boxed()
+    }
     fn write<'a>(&'a self, namespace: &'a str, changes: StoredChanges) -> BoxFuture<'a, io::Result<()>> {
         assert!(!changes.is_empty(), "a store is not asked to write nothing");
         if self.is_full.load(Ordering::Relaxed) {
@@ -487,4 +500,23 @@ async fn loader_error_on_intact_rows_is_not_corruption() {
         assert!(!is_group_corruption(&error) && !crate::seams::is_damage(&error), "{error}");
         assert!(error.to_string().contains(says), "{error}");
     }
+}
+
+#[tokio::test]
+async fn cache_is_dropped_once_all_groups_are_attached_and_then_kept_for_a_while() {
+    let world = Fixture::with_interval(INTERVAL, false).await;
+    let drops_after_three_checkpoints = async || {
+        let end = world.store.cache_checks.load(Ordering::Relaxed) + 3;
+        let checked = async {
+            while world.store.cache_checks.load(Ordering::Relaxed) < end {
+                tokio::time::sleep(INTERVAL).await;
+            }
+        };
+        tokio::time::timeout(Duration::from_secs(60), checked).await.expect("checkpoints are made");
+        world.store.cache_drops.load(Ordering::Relaxed)
+    };
+    world.store.has_large_cache.store(true, Ordering::Relaxed);
+    assert_eq!(drops_after_three_checkpoints().await, 0);
+    world.checkpoints.note_all_attached();
+    assert_eq!(drops_after_three_checkpoints().await, 1);
 }

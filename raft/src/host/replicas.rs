@@ -479,6 +479,7 @@ mod tests {
         let group = GroupId(7);
         // The directory does not place this group on the node.
         node.replicas.start_replica(group).await.expect("an empty replica starts");
+        let state = Arc::downgrade(&node.replicas.groups.get(group).expect("the replica runs").state);
         let eventually = async |is_so: &dyn Fn() -> bool| {
             let come_true = async {
                 while !is_so() {
@@ -499,6 +500,7 @@ mod tests {
         drop(asked);
         assert!(eventually(&|| !node.replicas.transitions.contains(group)).await, "the removal was not finished");
         assert!(node.state(group).is_none());
+        assert!(eventually(&|| state.strong_count() == 0).await, "the removed replica's state stays in memory");
         assert!(
             !node.replicas.start_replica(group).await.expect("an empty state opens"),
             "the removal no longer delays a new start"

@@ -140,6 +140,15 @@ pub trait CheckpointStore: Send + Sync + 'static {
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>>;
     /// Replaces the old store with the flushed content of the new one.
     fn commit_anew(&self) -> BoxFuture<'_, io::Result<()>>;
+    /// Whether [`CheckpointStore::drop_cache`] would free much memory, and disturb little. Called after each periodic
+    /// checkpoint.
+    fn should_drop_cache(&self) -> bool {
+        false
+    }
+    /// Flushes, and frees the rows that the store keeps in memory. No row changes.
+    fn drop_cache(&self) -> BoxFuture<'_, io::Result<()>> {
+        Box::pin(std::future::ready(Ok(())))
+    }
     /// Downgrade protection, called before writing rows of a group at `level`, which older versions could mistake for
     /// corruption. Afterwards, versions that support only lower levels reject the whole data directory instead of
     /// trying to repair it.

@@ -25,6 +25,11 @@ impl ProcessMemory {
         self.container_limits().into_iter().chain(machine).min()
     }
 
+    /// The data of all programs that the machine has yet to write to its disks, or 0 if that is unknown.
+    pub(crate) fn unwritten_bytes(&self) -> u64 {
+        ["Dirty:", "Writeback:"].into_iter().filter_map(|name| self.read_kib_field("proc/meminfo", name)).sum()
+    }
+
     fn read_text(&self, path: impl AsRef<Path>) -> String {
         std::fs::read_to_string(self.root.join(path)).unwrap_or_default()
     }

@@ -3,10 +3,14 @@
 //! sled flushes only when asked: by [`CheckpointStore::flush`], and here after many writes. Each namespace has a tree.
 //! Trees are cleared, never dropped, because sled's recovery takes dropped trees for damage. The files are checked
 //! before sled opens them ([`sled_files`]), because opening good files can also take minutes.
+//!
+//! sled's cache does not keep to its size: it never evicts a leaf that was changed at the time, or read by a short call,
+//! and keeps hundreds of leaves however large they are. It would end up with a copy of every row, so the database is
+//! closed and opened again in a quiet moment.
 
 use crate::seams::is_damage;
 use crate::seams::sled_files;
-use crate::seams::{CheckpointStore, StoredChanges, StoredRows};
+use crate::seams::{CheckpointStore, ProcessMemory, StoredChanges, StoredRows};
 use futures::future::BoxFuture;
 use std::fs::File;
 use std::io;
@@ -21,6 +25,15 @@ use vestibule_engine::Level;
 const LEAF_FANOUT: usize = 128;
 /// Bytes of memory for sled's cache. Small, because the store is mostly written and rarely read.
 const CACHE_BYTES: usize = 32 << 20;
+/// What sled's cache takes for a row, besides its key and value.
+const ROW_OVERHEAD_BYTES: usize = 32;
+/// The cache is worth dropping after this many bytes were read or written.
+const DROPPED_BYTES_MIN: usize = 8 << 20;
+/// The cache is dropped only after this many periodic checkpoints in a row with fewer than [`QUIET_BYTES_MAX`] each.
+const QUIET_CHECKPOINTS_MIN: u32 = 8;
+const QUIET_BYTES_MAX: usize = 1 << 20;
+/// Opening waits until the machine has written the data of all programs, so the cache stays while there is more.
+const UNWRITTEN_BYTES_MAX: u64 = 256 << 20;
 /// sled compresses every leaf that it writes. This zstd level removes only obvious repetition: level 1 takes several
 /// times as long to save about a quarter of the space.
 const COMPRESSION_LEVEL: i32 = -20;
@@ -58,11 +71,34 @@ struct Database {
     unflushed: usize,
     /// The first error of any call. Later calls fail at once: they could not succeed, and a flush would wait forever.
     failed: Option<(io::ErrorKind, String)>,
+    traffic: Traffic,
+}
+
+/// The rows that were read or written since the database was opened. They may all be in sled's cache.
+#[derive(Default)]
+struct Traffic {
+    bytes: usize,
+    /// The value of `bytes` after the last periodic checkpoint.
+    bytes_before: usize,
+    quiet_checkpoints: u32,
+}
+
+impl Traffic {
+    fn record(&mut self, rows: usize, bytes: usize) {
+        self.bytes += rows * ROW_OVERHEAD_BYTES + bytes;
+    }
+
+    /// Records a periodic checkpoint. Returns whether there was much traffic, but not lately.
+    fn has_subsided(&mut self) -> bool {
+        let recent = self.bytes - std::mem::replace(&mut self.bytes_before, self.bytes);
+        self.quiet_checkpoints = if recent < QUIET_BYTES_MAX { self.quiet_checkpoints.saturating_add(1) } else { 0 };
+        self.bytes >= DROPPED_BYTES_MIN && self.quiet_checkpoints >= QUIET_CHECKPOINTS_MIN
+    }
 }
 
 impl Database {
     fn new(db: Option<Db>) -> Self {
-        Self { db, unflushed: 0, failed: None }
+        Self { db, unflushed: 0, failed: None, traffic: Traffic::default() }
     }
 
     fn open_db(&self) -> io::Result<&Db> {
@@ -166,6 +202,7 @@ impl SledStore {
     fn write_blocking(&self, namespace: &str, changes: StoredChanges) -> io::Result<()> {
         let mut batch = sled::Batch::default();
         let mut bytes = 0;
+        let rows = changes.len();
         for (key, value) in changes {
             bytes += key.len() + value.as_ref().map_or(0, Vec::len);
             match value {
@@ -175,6 +212,7 @@ impl SledStore {
         }
         let mut database = self.lock();
         database.call(|db| db.open_tree(namespace)?.apply_batch(batch))?;
+        database.traffic.record(rows, bytes);
         database.record_written(bytes)
     }
 
@@ -188,7 +226,7 @@ impl SledStore {
     }
 
     fn scan_blocking(&self, namespace: &str, after: Option<&[u8]>, bytes_max: usize) -> io::Result<StoredRows> {
-        self.with_db(|db| {
+        let rows = self.with_db(|db| {
             if !db.contains_tree(namespace)? {
                 return Ok(Vec::new());
             }
@@ -204,7 +242,18 @@ impl SledStore {
                 }
             }
             Ok(rows)
-        })
+        })?;
+        self.lock().traffic.record(rows.len(), rows.iter().map(|(key, value)| key.len() + value.len()).sum());
+        Ok(rows)
+    }
+
+    /// Closes and opens the database, as a restart does. A crash in between loses nothing, because of the flush.
+    fn reopen(&self) -> io::Result<()> {
+        let mut database = self.lock();
+        database.flush()?;
+        *database = Database::new(None);
+        *database = open(&self.directory, self.timeout).map_err(to_io)?;
+        Ok(())
     }
 
     fn clear_blocking(&self, namespace: &str) -> io::Result<()> {
@@ -411,7 +460,43 @@ impl CheckpointStore for SledStore {
         Box::pin(async move { self.commit_replacement() })
     }
 
+    fn should_drop_cache(&self) -> bool {
+        self.lock().traffic.has_subsided() && ProcessMemory::new(None).unwritten_bytes() <= UNWRITTEN_BYTES_MAX
+    }
+
+    fn drop_cache(&self) -> BoxFuture<'_, io::Result<()>> {
+        Box::pin(async move { self.reopen() })
+    }
+
     fn shut_out_below(&self, level: Level) -> io::Result<()> {
         self.downgrade_guard.as_ref().map_or(Ok(()), |downgrade_guard| downgrade_guard(level))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn cache_is_dropped_after_much_traffic_and_no_row_is_lost() {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let store = SledStore::open(directory.path(), Duration::from_secs(3_600)).expect("sled opens");
+        let checkpoints_until_due = || (1..=20).find(|_| store.lock().traffic.has_subsided());
+        let write = async |key: u8, len| {
+            store.write("g1.0", vec![(vec![key], Some(vec![key; len]))]).await.expect("the disk is good");
+        };
+        write(1, 100).await;
+        assert_eq!(checkpoints_until_due(), None);
+        write(2, DROPPED_BYTES_MIN).await;
+        // This row has not been flushed.
+        write(3, 100).await;
+        assert_eq!(checkpoints_until_due(), Some(1 + QUIET_CHECKPOINTS_MIN));
+
+        store.drop_cache().await.expect("sled opens again");
+        assert_eq!(checkpoints_until_due(), None);
+        let rows = store.scan("g1.0", None, usize::MAX).await.expect("the disk is good");
+        let lens: Vec<_> = rows.iter().map(|(_, value)| value.len()).collect();
+        assert_eq!(lens, [100, DROPPED_BYTES_MIN, 100]);
+        assert!(checkpoints_until_due().is_some(), "reading fills the cache too");
     }
 }

@@ -152,6 +152,10 @@ impl GroupLog {
                 self.resident_from = self.resident_from.saturating_sub(1);
             }
         }
+        if self.slots.is_empty() {
+            // The replica may have left this node.
+            self.slots.shrink_to_fit();
+        }
         if self.purged.is_none_or(|purged| purged.index < upto.index) {
             self.purged = Some(upto);
         }
