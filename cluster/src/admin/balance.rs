@@ -16,7 +16,8 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 pub struct Rebalanced {
     /// Where the groups that move will end up, unless their weights change meanwhile.
     pub changed: Vec<PlannedPlacement>,
-    /// Active nodes that get no replicas, because they do not respond or their disks are full.
+    /// Active nodes that get no replicas, because they do not respond, or have trouble with their disk, network, clock
+    /// or certificate.
     pub left_out: BTreeSet<NodeId>,
 }
 

@@ -1640,7 +1640,7 @@ pub struct RebalanceResponse {
     /// Where the groups that move will end up, unless their weights change meanwhile.
     #[prost(message, repeated, tag = "2")]
     pub plan: ::prost::alloc::vec::Vec<PlannedPlacement>,
-    /// The active nodes that get no replicas, because they do not answer, or lack disk space or memory.
+    /// The active nodes that get no replicas, because they do not answer or are unhealthy.
     #[prost(uint64, repeated, tag = "3")]
     pub left_out: ::prost::alloc::vec::Vec<u64>,
 }

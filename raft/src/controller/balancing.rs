@@ -2,6 +2,7 @@
 
 use super::decide::{MOVES_MAX, Step};
 use super::view::{ObservedGroup, View};
+use crate::types::NodeId;
 use vestibule_cluster::placement::Pinned;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1::{self, BalanceState};
@@ -55,10 +56,16 @@ pub(super) fn plan(view: &View) -> Balancing {
     Balancing { steps: moves.iter().map(|it| place(it.group)).collect(), state }
 }
 
-/// Every node has a replica of the directory anyway, and a planned group must keep its first placement.
+/// Every node has a replica of the directory anyway, and a planned group must keep its first placement. A move
+/// to or from an unhealthy node might never end.
 fn never_moved(view: &View) -> Pinned {
     let groups = view.groups.keys().copied().filter(|id| *id == GroupId::DIRECTORY || view.is_planned(*id));
-    Pinned { groups: groups.collect(), ..Pinned::default() }
+    Pinned { groups: groups.collect(), nodes: left_out(view).collect() }
+}
+
+/// The active nodes that balancing leaves alone.
+pub(super) fn left_out(view: &View) -> impl Iterator<Item = NodeId> {
+    view.active().into_iter().filter(|node| view.is_unhealthy(*node))
 }
 
 /// Whether a group's last move is complete, and each of its voters has a replica that could stand in for another.

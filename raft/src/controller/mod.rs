@@ -257,7 +257,7 @@ impl Controller {
         let balance = balancing::report(view, state);
         for RebalanceCall { request, response } in calls {
             let plan = if request.with_plan { balancing::forecast(view) } else { Vec::new() };
-            let left_out = view.active().difference(&view.placement_candidates()).copied().collect();
+            let left_out = balancing::left_out(view).collect();
             // The operator may have stopped waiting.
             let _ = response.send(v1::RebalanceResponse { balance: Some(balance.clone()), plan, left_out });
         }

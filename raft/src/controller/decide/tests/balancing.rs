@@ -102,6 +102,13 @@ fn group_stays_until_its_last_move_is_complete() {
 }
 
 #[test]
+fn unhealthy_node_gets_no_replica() {
+    let mut grown = stable(4, &[[1, 2, 3]; 4]);
+    grown.nodes.entry(4).and_modify(|node| node.is_healthy = false);
+    assert_eq!(planned(&grown), (vec![], BalanceState::Settled));
+}
+
+#[test]
 fn balancing_waits_for_stable_nodes_or_an_operator() {
     let mut liveness = Liveness::default();
     let start = Instant::now();
