@@ -11,8 +11,8 @@ use crate::options::Options;
 use crate::trace::Trace;
 use crate::web;
 use crate::workload::{
-    Client, Shop, bound, buy, close, correspond, keep_accounts, keep_catalogue, manage_prices, organise, relay,
-    run_counter, sell_tour,
+    Client, Shop, announce_large_sales, bound, buy, close, correspond, keep_accounts, keep_catalogue, manage_prices,
+    organise, relay, run_counter, sell_tour,
 };
 use futures::FutureExt as _;
 use std::cell::{Cell, RefCell};
@@ -103,6 +103,10 @@ impl Gateway {
                 tokio::spawn(bound(caretaker, options, shop, dice));
                 let (promoter, _, shop, dice) = named("promoter");
                 tokio::spawn(sell_tour(promoter, shop, dice));
+            }
+            if self.options.balancing.is_some_and(|balancing| balancing.has_large_sales) {
+                let (agent, _, shop, dice) = named("agent");
+                tokio::spawn(announce_large_sales(agent, shop, dice));
             }
             if self.options.relays > 0 {
                 let (correspondent, options, shop, dice) = named("correspondent");

@@ -30,8 +30,10 @@ use vestibule_raft::wal::{OpenError, Owner, Wal, WalConfig};
 /// The cluster's name, and the cluster id stored in its files.
 const CLUSTER: (&str, u64) = ("sim", 0x51);
 
-/// The rebalancing freeze before and after a sale opens. It covers only part of the sale.
-const REBALANCING_FREEZE: Duration = Duration::from_millis(1_500);
+/// The rebalancing freeze before and after a large sale opens. It covers only part of a run.
+const FREEZE_WINDOW: Duration = Duration::from_millis(1_500);
+/// The delay of automatic balancing in a run that has none.
+pub(crate) const LONGER_THAN_A_RUN: Duration = Duration::from_hours(24);
 
 /// Whether a machine's node belongs to the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -419,7 +421,16 @@ impl Machine {
 }
 
 fn node_options(id: NodeId, options: &Options) -> NodeOptions {
-    let mut node = NodeOptions { zone: options.zone(id), calm: REBALANCING_FREEZE, ..NodeOptions::default() };
+    let mut node = NodeOptions {
+        zone: options.zone(id),
+        freeze_window: FREEZE_WINDOW,
+        rebalance_after: LONGER_THAN_A_RUN,
+        ..NodeOptions::default()
+    };
+    if let Some(balancing) = options.balancing {
+        node.rebalance_after = balancing.after;
+        node.weight_min = balancing.weight_min;
+    }
     if let Some(upgrade) = &options.upgrade {
         node.version.client_memory = upgrade.client_memory;
     }

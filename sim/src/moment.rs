@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// A coverage probe for the queue, accounts or tours.
+/// A coverage probe for the queue, accounts, tours or balancing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Moment {
     /// A buyer was called using capacity freed by an idle buyer.
@@ -31,6 +31,10 @@ pub enum Moment {
     OfferedByDraw,
     /// A waitlist offered a wheelchair space.
     WheelchairOffered,
+    /// A replica was placed on another node, although no node was being drained or removed, and nobody had asked for a rebalance.
+    AutomaticMove,
+    /// The opening of a large sale froze the nodes of its shard.
+    Freeze,
 }
 
 impl fmt::Display for Moment {
@@ -49,6 +53,8 @@ impl fmt::Display for Moment {
             Self::BasketCancelled => "basket-cancelled",
             Self::OfferedByDraw => "offered-by-draw",
             Self::WheelchairOffered => "wheelchair-offered",
+            Self::AutomaticMove => "automatic-move",
+            Self::Freeze => "freeze",
         })
     }
 }

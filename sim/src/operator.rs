@@ -1,16 +1,20 @@
 //! The simulated operator: adds, drains and removes nodes, adds and rebalances groups, and transfers leadership, with
 //! the same calls as `vestibule ctl`.
 //!
-//! The operator runs one task at a time and waits until it has taken effect. Only removals continue in the background,
-//! since a node may be able to leave only after another one has left.
+//! The operator runs one task at a time and waits until it has taken effect. Removals and rebalancing continue in the
+//! background, since they may be able to finish only after another node has left.
+
+mod balance;
 
 use crate::clock::SimIds;
 use crate::dice::Dice;
 use crate::kind::Kind;
 use crate::names::address;
 use crate::net::SimConnector;
+use crate::options::balancing::Balancing;
 use crate::tally::Tally;
 use crate::trace::Trace;
+use balance::BalanceWatch;
 use futures::future::join_all;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeSet, VecDeque};
@@ -66,11 +70,12 @@ pub struct Operator {
     told: Notify,
     /// Signals that `leaving` has grown.
     removal_started: Notify,
+    pub(crate) balance: BalanceWatch,
 }
 
 impl Operator {
     /// Creates an operator that connects to these node addresses and generates request ids from `dice`.
-    pub fn new(seeds: Vec<String>, trace: Trace, tally: Tally, dice: Dice) -> Self {
+    pub fn new(seeds: Vec<String>, balancing: Option<Balancing>, trace: Trace, tally: Tally, dice: Dice) -> Self {
         Self {
             seeds,
             trace,
@@ -84,6 +89,7 @@ impl Operator {
             leaving: RefCell::default(),
             told: Notify::new(),
             removal_started: Notify::new(),
+            balance: BalanceWatch::new(balancing),
         }
     }
 
@@ -128,7 +134,7 @@ impl Operator {
         self.enqueue(OperatorTask::Flood(group));
     }
 
-    /// Whether any task is unfinished.
+    /// Whether any task other than a rebalance that has begun is unfinished.
     pub fn is_busy(&self) -> bool {
         self.is_working.get() || !self.orders.borrow().is_empty() || !self.leaving.borrow().is_empty()
     }
@@ -154,7 +160,8 @@ impl Operator {
     pub async fn run(&self) {
         let cluster = GrpcCluster::new(self.seeds.clone(), Arc::new(SimConnector::new(self.trace.clone())));
         let admin = Admin::new(cluster.clone(), self.ids.clone());
-        futures::future::join(self.work(&*cluster, &admin), self.await_removals(&admin)).await;
+        let balance = self.balance.run(&admin, &self.trace);
+        futures::future::join3(self.work(&*cluster, &admin), self.await_removals(&admin), balance).await;
     }
 
     async fn work(&self, cluster: &dyn Cluster, admin: &Admin) {
@@ -185,6 +192,7 @@ impl Operator {
                 }
                 OperatorTask::Rebalance => {
                     self.retry("rebalance", async || admin.rebalance().await).await;
+                    self.balance.follow_rebalance();
                     self.tally.happened(Kind::Rebalance);
                 }
                 OperatorTask::Transfer(group, to) => match admin.transfer(group, to).await {

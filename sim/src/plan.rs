@@ -32,6 +32,11 @@ pub(crate) fn browsers_of_seed(seed: u64) -> usize {
     if matches!(seed % 12, 2 | 3 | 6) { 2 } else { 0 }
 }
 
+/// Whether the staff sell a ballot with one winner. One seed in three does, and none of those begins at an old level.
+pub(crate) fn has_small_ballot(seed: u64) -> bool {
+    seed % 3 == 2
+}
+
 /// The first round of a tour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FirstRound {
@@ -69,6 +74,8 @@ pub(crate) struct Plan {
     pub(crate) has_staff: bool,
     /// The tour that the staff must sell. Without one, the seed decides.
     pub(crate) tour: Option<FirstRound>,
+    /// Whether the staff also sell a ballot with one winner, whose seats a buyer of the general sale asks for.
+    pub(crate) has_small_ballot: bool,
     /// Whether the run ends with the [back office](crate::back_office).
     pub(crate) has_back_office: bool,
     /// The fault with which the run ends in the [liveness mode](crate::liveness).
@@ -90,6 +97,7 @@ impl Plan {
             browsers: seed.map_or(0, browsers_of_seed),
             has_staff: true,
             tour: None,
+            has_small_ballot: seed.is_some_and(has_small_ballot),
             has_back_office: seed.is_some_and(|seed| seed % 5 == 4),
             liveness: seed.and_then(LastingFault::of_seed),
             disaster: seed.and_then(Disaster::of_seed),

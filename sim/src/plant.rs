@@ -1,5 +1,6 @@
 //! The simulated infrastructure into which faults are injected: a run's machines and the network between them.
 
+mod balance;
 mod effects;
 mod exit_checks;
 mod hosts;
@@ -143,8 +144,8 @@ impl Plant {
             });
         }
         let founders = (1..=options.nodes).map(address).collect();
-        let operator =
-            Rc::new(Operator::new(founders, trace.clone(), tally.clone(), Dice::new(options.seed, OPERATOR)));
+        let dice = Dice::new(options.seed, OPERATOR);
+        let operator = Rc::new(Operator::new(founders, options.balancing, trace.clone(), tally.clone(), dice));
         {
             let operator = operator.clone();
             sim.host(OPERATOR, move || {
@@ -406,6 +407,9 @@ impl Plant {
     pub fn unsettled(&self) -> Option<String> {
         if self.operator.is_busy() {
             return Some("the operator still has orders to carry out".to_owned());
+        }
+        if self.operator.balance.is_rebalancing() {
+            return Some("the operator's rebalance has not settled".to_owned());
         }
         let is_up = |node: &NodeId| self.is_up(&host_name(*node));
         let gone = [Standing::Retired, Standing::Lost].map(|standing| self.standing(standing)).concat();

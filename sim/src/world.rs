@@ -8,7 +8,7 @@
 //! After the faults end, each of these must succeed within a minute:
 //!
 //! 1. Every showtime serves again, and all due refunds are paid.
-//! 2. All replicas are equal.
+//! 2. All replicas are equal. With automatic balancing, the nodes are then balanced.
 //! 3. All nodes lose power, and the cluster recovers its state.
 //! 4. Deadlines are processed while no client sends requests.
 //! 5. Each gateway shows the last event of every showtime.
@@ -136,6 +136,7 @@ impl World {
         shop.clerks = plan.clerks;
         shop.has_staff = plan.has_staff;
         shop.tour = plan.tour;
+        shop.has_small_ballot = plan.has_small_ballot;
         plan.adapter.into_iter().for_each(|service| shop.web.books.use_fake(service));
         if let count @ 1.. = plan.browsers {
             own.workloads.push((BROWSERS_HOST, Box::new(move |site| Box::pin(crate::browsers::run(site, count)))));
@@ -202,6 +203,7 @@ impl World {
             world.plant.gateways.iter().all(|gateway| !gateway.is_busy()) && !world.shop.web.is_busy()
         })?;
         self.run_until("all replicas are equal", timeout, Self::has_converged)?;
+        self.await_balance()?;
         self.scan_disks()?;
         self.run_idle()?;
         self.inspect_gateways()?;
@@ -311,6 +313,22 @@ impl World {
         elapsed < self.plan.sale || !self.director.is_done() || self.plan.is_thorough && proves_nothing()
     }
 
+    /// Waits until a controller that balances by itself has settled, and all replicas are equal again.
+    fn await_balance(&mut self) -> Result<(), Failure> {
+        if self.options.balancing.is_none() {
+            return Ok(());
+        }
+        let is_over = |world: &mut Self| world.plant.unbalanced().is_none() && world.has_converged();
+        let waited = self.run_until("the nodes are balanced", self.timeout(), is_over);
+        self.plant.operator.balance.stop();
+        match (waited, self.plant.unbalanced()) {
+            (Err(Failure::TooLate(late)), Some(why)) => {
+                Err(Violation { checker: "balance", what: format!("{why}; not in time: {late}") }.into())
+            }
+            (waited, _) => waited,
+        }
+    }
+
     /// Runs without requests. Deadlines must still be processed, and no payment or refund may stay pending.
     fn run_idle(&mut self) -> Result<(), Failure> {
         self.begin("idle", "clients are idle, and deadlines must still be processed");
@@ -387,7 +405,9 @@ impl World {
         if anew > 0 {
             *self.summary.forgotten.entry("requests-asked-again").or_default() += anew;
         }
-        self.checkers.take_moments().for_each(|moment| *self.summary.moments.entry(moment).or_default() += 1);
+        for moment in self.checkers.take_moments().chain(self.plant.operator.balance.take_moments()) {
+            *self.summary.moments.entry(moment).or_default() += 1;
+        }
         self.webhooks.observe(&observation);
         for case in self.box_office.observe(&observation) {
             *self.summary.operations.entry(format!("box-office/{case}")).or_default() += 1;

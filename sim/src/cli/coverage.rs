@@ -104,6 +104,9 @@ const BOX_OFFICE: &[&str] = &[
 /// Cases of tours that must occur at least once. See `Moment`.
 const TOURS: &[&str] = &["basket-cancelled", "cap-reached", "offered-by-draw", "seats-promised", "wheelchair-offered"];
 
+/// Cases of balancing that must occur at least once. See `Moment`.
+const BALANCING: &[&str] = &["automatic-move", "freeze"];
+
 /// Other cases that must occur at least once.
 const OTHERS: &[&str] = &["pages/signed-in", "pages/signed-out", "pages/tickets-shown", "process-pause"];
 
@@ -148,7 +151,7 @@ impl Coverage {
             (category::PROVIDER, WEBHOOKS.to_vec()),
             (category::UPGRADES, UPGRADES.to_vec()),
             (category::RELAYS, RELAYS.to_vec()),
-            (category::PROBES, TOURS.to_vec()),
+            (category::PROBES, [TOURS, BALANCING].concat()),
         ];
         let all =
             required.into_iter().flat_map(|(category, names)| names.into_iter().map(move |name| (category, name)));

@@ -57,7 +57,6 @@ const BY_OTHERS: &[&str] = &[
     "PlanGroups",
     // Sent by gateways when organisers plan a sale.
     "PutDraft",
-    "PutDraftWithDemand",
     "PublishDraft",
     "DropDraft",
     "ScheduleAccessible",

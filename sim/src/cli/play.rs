@@ -103,7 +103,9 @@ impl Program {
             script.settings.remove("clerks");
         }
         if scenario.is_none() && !self.is_plain() {
-            script.settings.retain(|name, _| !["adapter", "browsers", "liveness", "disaster"].contains(name));
+            script.settings.retain(|name, _| {
+                !["adapter", "browsers", "liveness", "disaster", "balancing", "small ballot"].contains(name)
+            });
         }
         script.settings.extend(scenario.and(given).map(|luck| ("seed", luck.to_string())));
         for (setting, value) in Script::parse(self.settings)?.settings {

@@ -72,6 +72,8 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("clocks", "right", options.base_skew_ms.iter().any(|skew| *skew != 0)),
         ("organiser", "idle", !plan.is_organiser_idle),
         ("back-office", "no", plan.has_back_office),
+        ("balancing", "no", options.balancing.is_some()),
+        ("small ballot", "no", plan.has_small_ballot),
         ("staff", "no", plan.has_staff),
         ("liveness", "no", plan.liveness.is_some()),
         ("disaster", "no", plan.disaster.is_some()),

@@ -144,6 +144,7 @@ impl Facts {
                 let weak: Vec<String> = plant.groups().into_iter().filter(lacks_one).map(|it| it.to_string()).collect();
                 (weak.is_empty() == wanted, format!("groups that lack a live replica: [{}]", weak.join(", ")))
             }
+            Fact::IsBalanced => plant.unbalanced().map_or((true, String::new()), |why| (false, why)),
             Fact::Runs(wanted) => {
                 let runs = who.and_then(|who| who.host()).is_some_and(|host| plant.is_up(&host));
                 (runs == wanted, if runs { "it runs" } else { "it is down" }.to_owned())

@@ -4,6 +4,7 @@ use super::Mode;
 use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
 use crate::disk::SimDisk;
+use crate::host::LONGER_THAN_A_RUN;
 use crate::names::PORT;
 use crate::net::{self, Certificate, SimConnector};
 use crate::options::Options;
@@ -180,8 +181,10 @@ impl Cluster {
             owner,
         };
         let incoming = net::listen(PORT, self.trace.clone(), Certificate::new(clock.clone(), Tally::default())).await?;
-        // A rebalancing freeze would hide a controller that gives leadership back.
-        let mut options = NodeOptions { calm: Duration::ZERO, ..NodeOptions::default() };
+        let mut options = NodeOptions::default();
+        if self.mode.needs_fixed_placement() {
+            options.rebalance_after = LONGER_THAN_A_RUN;
+        }
         if matches!(self.mode, Mode::Disaster(_)) {
             // Logs are purged every few seconds, and an upgrade does not wait long for old clients.
             config.snapshot_entries = 20;

@@ -2,12 +2,14 @@
 //!
 //! - One seed in three performs a rolling upgrade. Another one in three keeps selling for ten seconds after its faults.
 //! - One seed in two ends in the liveness mode.
+//! - Most seeds balance their nodes automatically, and half of those have two large sales.
 //! - One seed in ten has two or three relays.
 //! - One seed in seven, from 14 on, has buyers with accounts.
 //! - One seed in five, and every seed from 1,000,000 on, grows the cluster by nodes, zones and up to four groups. Every
 //!   other node then compresses unchanged state immediately, and is compared with those that do not. In the end, all
 //!   groups must be formed and span as many zones as possible.
 
+pub mod balancing;
 pub(crate) mod lasting;
 pub(crate) mod market;
 pub(crate) mod mix;
@@ -16,6 +18,7 @@ pub mod web;
 use crate::dice::Dice;
 use crate::kind::Kind;
 use crate::moment::Moment;
+use balancing::Balancing;
 use market::Market;
 use mix::Mix;
 use std::collections::BTreeMap;
@@ -211,6 +214,8 @@ pub struct Options {
     /// Whether extra showtimes are added and removed, groups are reserved for them, and every second node compresses
     /// unchanged state immediately.
     pub grows: bool,
+    /// How the controller balances the nodes by itself. With `None`, it waits for the operator's request.
+    pub balancing: Option<Balancing>,
     /// Showtimes on sale.
     pub showtimes: usize,
     /// The number of seats in the venue, which all showtimes share.
@@ -288,6 +293,7 @@ impl Options {
             groups: u32::try_from(dice.within(1..=3)).unwrap_or(1),
             zones: 0,
             grows: seed % GROWTH_EVERY == 2 || seed >= GROWTH_FROM,
+            balancing: Balancing::draw(&mut Dice::new(seed, "balancing")),
             showtimes: dice.within(1..=SHOWTIMES_MAX as u64) as usize,
             seats: *dice.pick(&[60, 120, 300]),
             gateways: dice.within(1..=2) as usize,
@@ -458,6 +464,9 @@ impl fmt::Display for Options {
         }
         if self.zones > 0 {
             writeln!(f, "  zones: {}, and one more of spare machines", self.zones)?;
+        }
+        if let Some(balancing) = &self.balancing {
+            writeln!(f, "  balancing: {balancing}")?;
         }
         if self.relays > 0 {
             writeln!(f, "  relays: {}", self.relays)?;

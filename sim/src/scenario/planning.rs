@@ -17,6 +17,9 @@ use vestibule_engine::{GroupId, Method};
 const AFTER_LAST: Duration = Duration::from_secs(3);
 /// The maximum number of named buyers. Each has a machine, and the network needs a link for every pair of machines.
 const PEOPLE_MAX: usize = 30;
+/// Even with `like`, a scenario has these settings only if it asks for them.
+const NOT_INHERITED: [&str; 8] =
+    ["faults", "clerks", "adapter", "browsers", "liveness", "disaster", "balancing", "small ballot"];
 
 /// The hosts that a custom simulation has added.
 #[derive(Debug, Clone, Default)]
@@ -30,10 +33,7 @@ impl Script {
     pub(crate) fn plan(&self, added: &Added) -> Result<Plan, String> {
         let mut plan = plain();
         for setting in SETTINGS {
-            // Even with `like`, a scenario has these only if it asks for them.
-            let unset = ["faults", "clerks", "adapter", "browsers", "liveness", "disaster"]
-                .contains(&setting.name)
-                .then_some(setting.plain);
+            let unset = NOT_INHERITED.contains(&setting.name).then_some(setting.plain);
             if let Some(value) = self.settings.get(setting.name).map(String::as_str).or(unset) {
                 (setting.apply)(&mut plan, value).map_err(|error| format!("`{} = {value}`: {error}", setting.name))?;
             }
@@ -128,7 +128,7 @@ fn check(sentence: &Sentence, when: When, plan: &Plan, people: &BTreeSet<String>
             Err("only faults and actions accept a list: write one step for each".to_owned())
         }
         Meaning::Fact(_) if sentence.named().any(is_open) => Err("name one machine, or write `it`".to_owned()),
-        Meaning::Fact(Fact::HasLeader(_) | Fact::Leads(_) | Fact::IsLedByOther | Fact::Runs(_))
+        Meaning::Fact(Fact::HasLeader(_) | Fact::Leads(_) | Fact::IsLedByOther | Fact::Runs(_) | Fact::IsBalanced)
             if when == When::End =>
         {
             Err("all nodes lose power and restart before the end: expect this `at` or `by` a time".to_owned())
@@ -143,6 +143,9 @@ fn check(sentence: &Sentence, when: When, plan: &Plan, people: &BTreeSet<String>
             if options.market.methods[0] != Method::Draw =>
         {
             Err("the sale has no draw: set `queue = draw`".to_owned())
+        }
+        Meaning::Fact(Fact::IsBalanced) if options.balancing.is_none() => {
+            Err("the nodes are not balanced automatically: set `balancing = yes`".to_owned())
         }
         Meaning::Act(_) if sentence.seats.len() > 4 => Err("a buyer names at most 4 seats".to_owned()),
         Meaning::Act(_) => limit("number of seats", 1..=4),
@@ -218,6 +221,13 @@ mod tests {
     }
 
     #[test]
+    fn scenario_has_the_balancing_of_its_seed_only_on_request() {
+        let seed = (0..20).find(|seed| Options::of(*seed).balancing.is_some()).expect("most seeds balance");
+        let balancing = |more| plan(&format!("like = seed {seed}\n{more}")).map(|it| it.options.balancing.is_some());
+        assert_eq!(["", "balancing = random"].map(balancing), [Ok(false), Ok(true)]);
+    }
+
+    #[test]
     fn invalid_scenarios_are_rejected() {
         for (text, words) in [
             ("nodes = 2", "`nodes = 2`: `2` is not a number from 3 to 7"),
@@ -241,6 +251,7 @@ mod tests {
             ("at 1 s: node 1 is paused for 11 s", "at most 10 s"),
             ("at 1 s: operator buys 1 seat", "is taken"),
             ("in the end: expect node 1 leads g1", "all nodes lose power"),
+            ("by 9 s: expect the nodes are balanced", "set `balancing = yes`"),
             ("at 1 s: expect a node is down", "name one machine"),
         ] {
             let error = plan(text).expect_err(text);

@@ -1,5 +1,6 @@
 //! Scenario settings and their defaults.
 
+use crate::options::balancing::Balancing;
 use crate::options::lasting::{DISASTERS, LASTING_FAULTS};
 use crate::options::market::{Market, Opening};
 use crate::options::mix::Mix;
@@ -72,6 +73,15 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("dead after", "", "when an unreachable node's replicas are rebuilt; by default 5 min", |plan, value| {
         plan.replace_dead_after = Some(span(value, 1_000..=600_000)?)
     }),
+    setting!(
+        "balancing",
+        "no",
+        "`yes`: the nodes are balanced without a request, and two large sales open; `random`: as in the seed",
+        |plan, value| {
+            let choices = [("no", None), ("yes", Some(Balancing::PLAIN)), ("random", plan.options.balancing)];
+            plan.options.balancing = choice(value, &choices)?;
+        }
+    ),
     setting!("backup", "", "when a backup begins; it is restored and checked after the run", |plan, value| {
         plan.backup_at = Some(read_span(value)?)
     }),
@@ -257,6 +267,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
     }),
     setting!("tour", "", "the staff sell a tour that begins with a `presale` or a `ballot`", |plan, value| {
         plan.tour = Some(choice(value, &[("presale", FirstRound::Presale), ("ballot", FirstRound::Ballot)])?)
+    }),
+    setting!("small ballot", "no", "`yes`: the staff also sell a ballot with one winner", |plan, value| {
+        plan.has_small_ballot = choice(value, YES)?
     }),
     setting!("attempts", "4", "the most attempts of one HTTP call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32

@@ -196,6 +196,7 @@ pub(crate) const FACTS: &[(Fact, &str)] = &[
     (Fact::IsLedByOther, "GROUP has another leader than NODE"),
     (Fact::IsReplicated(true), "every group has three live replicas"),
     (Fact::IsReplicated(false), "some group lacks a live replica"),
+    (Fact::IsBalanced, "the nodes are balanced"),
     (Fact::Runs(true), "MACHINE runs"),
     (Fact::Runs(false), "MACHINE is down"),
 ];

@@ -161,6 +161,7 @@ pub(crate) enum Fact {
     Leads(bool),
     IsLedByOther,
     IsReplicated(bool),
+    IsBalanced,
     Runs(bool),
     SoldMin,
     SoldMax,

@@ -10,8 +10,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
     ActivateShowtime, BeaconPlan, CreateEvent, CreateOrganisation, CreateShowtime, CreateVenue, Currency,
-    DirectoryCommand, EventDetails, Method, Millis, Money, Outcome, Sale, ScheduleShowtime, SeatMap, ShardCommand,
-    Timestamp, UserId,
+    DirectoryCommand, EventDetails, Method, Millis, Money, OrganisationId, Outcome, Sale, ScheduleShowtime, SeatMap,
+    ShardCommand, Timestamp, UserId, VenueId,
 };
 
 /// Each showtime is on a different day.
@@ -118,6 +118,16 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
         showtimes.push(showtime);
     }
     shop.set_catalogue(SaleCatalogue { organisation, venue, event, seat_map, showtimes });
+}
+
+/// Creates a second venue, for sales beside the main one.
+pub(super) async fn create_club(client: &Client, organisation: OrganisationId, map: Arc<SeatMap>) -> Option<VenueId> {
+    let [name, city, country] = ["The Club", "Here", "There"].map(str::to_owned);
+    let request = CreateVenue { by: UserId(1), organisation, name, city, country, map };
+    match client.directory(DirectoryCommand::CreateVenue(request)).await?.ok()? {
+        Outcome::VenueCreated { venue, .. } => Some(venue),
+        _ => None,
+    }
 }
 
 fn sale(options: &Options, number: usize, seats_per_buyer_max: u32) -> Sale {

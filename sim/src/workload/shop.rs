@@ -46,6 +46,8 @@ pub struct Shop {
     pub(crate) has_staff: bool,
     /// The tour that the staff must sell. Without one, the seed decides.
     pub(crate) tour: Option<FirstRound>,
+    /// Whether the staff also sell a ballot with one winner.
+    pub(crate) has_small_ballot: bool,
     /// Whether ticket types and promo codes are on offer.
     has_ticket_types: Arc<AtomicBool>,
     /// Locked while the catalogue workload creates, cancels and refunds a showtime. A crash of its gateway unlocks it.
@@ -75,6 +77,7 @@ impl Shop {
             clerks: 0,
             has_staff: true,
             tour: None,
+            has_small_ballot: false,
             has_ticket_types: Arc::default(),
             cancellation: Arc::default(),
             unsettled_tour: Arc::default(),

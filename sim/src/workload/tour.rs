@@ -1,12 +1,14 @@
 //! Tour workload. Staff sell the few seats of three dates, in a presale and a general sale, to the buyers in [`fans`]. One
 //! date is added during the sale, and one is cancelled. The rounds may have caps, which change. In half of the runs, the
 //! presale is a ballot with a slow relay, whose invitations may outlast it. The dates restrict their passes.
+//!
+//! Those buyers rarely ask for a seat that is promised to a winner, so some runs add a small ballot in which one does.
 
 mod fans;
 
 use super::cancellation::refund_order;
 use super::closing::{due, order};
-use super::setup::prices;
+use super::setup::{create_club, prices};
 use super::shop::UnsettledTour;
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
@@ -18,11 +20,11 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     ActivateShowtime, Admission, ApplyChanges, CancelShowtime, CappedRound, ChangeTour, CreateShowtime, CreateTour,
-    CreateVenue, DirectoryCommand, EntrantGroup, EntrantMessage, Gate, GetReachable, IdentityCommand, InvitationResult,
-    Method, Millis, NewRound, OpenQueue, Outcome, PassTerms, PaymentId, PaymentOutcome, Planned, RecordRefund,
-    RoundCap, Sale, SaleAudience, ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatMap, ShardCommand,
-    ShowtimeChange, ShowtimeId, TicketId, Timestamp, TourChange, TourId, TourLimit, TourTarget, TransferPolicy, UserId,
-    VenueId, WaitlistTerms,
+    DirectoryCommand, EntrantGroup, EntrantMessage, Gate, GetReachable, IdentityCommand, InvitationResult, Method,
+    Millis, NewRound, OpenQueue, Outcome, PassTerms, PaymentId, PaymentOutcome, Planned, RecordRefund, RoundCap, Sale,
+    SaleAudience, ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatMap, ShardCommand, ShowtimeChange,
+    ShowtimeId, TicketId, Timestamp, TourChange, TourId, TourLimit, TourTarget, TransferPolicy, UserId, VenueId,
+    WaitlistTerms,
 };
 
 /// The percentage of runs with staff that have a tour.
@@ -48,16 +50,27 @@ struct Tour {
 /// Sells one tour in some runs. A scenario that asks for tours gets one after another.
 pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
     settle_all(&client, &shop, &mut dice).await;
-    if shop.tour.is_none() && !dice.percent(SHARE) {
-        return;
+    if shop.tour.is_some() || dice.percent(SHARE) {
+        sell_usual_tours(&client, &shop, &mut dice).await;
     }
+    while shop.has_small_ballot && shop.stage() < Stage::Closing {
+        sleep(dice.millis(500..=3_000)).await;
+        let (Some(catalogue), true) = (shop.catalogue(), shop.stage() < Stage::Still) else { continue };
+        let _running = shop.cancellation.try_read();
+        if let Some(tour) = Tour::create(&client, &shop, catalogue, Some(FirstRound::Ballot), &mut dice).await {
+            return tour.sell_small_ballot(&mut dice).await;
+        }
+    }
+}
+
+async fn sell_usual_tours(client: &Client, shop: &Shop, dice: &mut Dice) {
     while shop.stage() < Stage::Still {
         sleep(dice.millis(500..=3_000)).await;
         let (Some(catalogue), true) = (shop.catalogue(), shop.stage() < Stage::Still) else { continue };
         // The run must not end before the refunds are paid.
         let _running = shop.cancellation.try_read();
-        if let Some(tour) = Tour::create(&client, &shop, catalogue, &mut dice).await {
-            tour.sell(&mut dice).await;
+        if let Some(tour) = Tour::create(client, shop, catalogue, shop.tour, dice).await {
+            tour.sell(dice).await;
             if shop.tour.is_none() {
                 return;
             }
@@ -124,18 +137,19 @@ fn cap(percent: u64, dice: &mut Dice) -> Option<RoundCap> {
 }
 
 impl Tour {
-    async fn create(client: &Client, shop: &Shop, catalogue: Arc<SaleCatalogue>, dice: &mut Dice) -> Option<Self> {
+    /// Creates a tour with its first round. Without `first_round`, chance decides its kind.
+    async fn create(
+        client: &Client,
+        shop: &Shop,
+        catalogue: Arc<SaleCatalogue>,
+        first_round: Option<FirstRound>,
+        dice: &mut Dice,
+    ) -> Option<Self> {
         let create = DirectoryCommand::CreateTour(CreateTour { event: catalogue.event, dedicated_until: None });
         let Outcome::TourCreated { tour: id } = client.directory(create).await?.ok()? else { return None };
         let map = Arc::new(club());
         let organisation = catalogue.organisation;
-        let [name, city, country] = ["The Club", "Here", "There"].map(str::to_owned);
-        let request = CreateVenue { by: BY, organisation, name, city, country, map: map.clone() };
-        let Outcome::VenueCreated { venue, .. } =
-            client.directory(DirectoryCommand::CreateVenue(request)).await?.ok()?
-        else {
-            return None;
-        };
+        let venue = create_club(client, organisation, map.clone()).await?;
         let tour = Self {
             client: client.clone(),
             shop: shop.clone(),
@@ -143,7 +157,7 @@ impl Tour {
             catalogue,
             venue,
             map,
-            has_ballot: shop.tour.map_or_else(|| dice.percent(50), |first| first == FirstRound::Ballot),
+            has_ballot: first_round.map_or_else(|| dice.percent(50), |first| first == FirstRound::Ballot),
         };
         let mut presale = round(Method::Draw, SaleAudience::Invited, dice);
         if tour.has_ballot {
@@ -283,6 +297,21 @@ impl Tour {
         };
         futures::join!(fans, organise, relay, planner);
         settle_all(&self.client, &self.shop, dice).await;
+    }
+
+    /// Opens the general sale while the ballot's only winner waits for the invitation, with two of four seats promised.
+    async fn sell_small_ballot(&self, dice: &mut Dice) {
+        self.add_date(0).await;
+        self.add_date(1).await;
+        self.add_round(round(Method::Draw, SaleAudience::Anybody, dice), None, TourChange::add_round).await;
+        let organise = async {
+            for index in [0, 1] {
+                sleep(Duration::from_millis(600)).await;
+                self.send(ShardCommand::OpenQueue(OpenQueue { showtime: self.id.round(index) })).await;
+            }
+        };
+        futures::join!(self.compete_with_winner(), organise);
+        self.send_invitations(Dice::new(dice.number(), "relay")).await;
     }
 
     /// Makes the changes that only some tours have: a third round that is removed again, a message and new caps.

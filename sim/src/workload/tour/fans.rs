@@ -44,6 +44,23 @@ impl Tour {
         futures::join!(join_all(buyers), join_all(waiters));
     }
 
+    /// One buyer enters the ballot. Two others are called in the general sale, and each asks for all seats of a date.
+    pub(super) async fn compete_with_winner(&self) {
+        let credentials = Credentials { address: Some(AddressKey(0)), ..Credentials::default() };
+        self.send(join(self.id.first_round(), UserId(FIRST_BUYER), credentials)).await;
+        let round = self.id.round(1);
+        let users = [1, 2].map(|number| UserId(FIRST_BUYER + number));
+        let turns = users.map(|user| self.wait_for_turn(round, user, join(round, user, Credentials::default()), false));
+        // The first hold uses up the supply, so it must wait until both buyers have been called.
+        let tickets = join_all(turns).await;
+        for (date, (user, ticket)) in (0..).zip(users.into_iter().zip(tickets)) {
+            let Some(ticket) = ticket else { continue };
+            let choice = SeatChoice::Named((0..CLUB_SEATS).map(SeatId).collect());
+            let hold = HoldSeats { showtime: self.id.date(date), user, ticket: Some(ticket), channel: None, choice };
+            self.send(ShardCommand::HoldSeats(hold)).await;
+        }
+    }
+
     /// Joins both rounds, and shops in each turn.
     async fn buy(&self, number: u128, mut dice: Dice) {
         let user = UserId(FIRST_BUYER + number);
