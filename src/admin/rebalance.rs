@@ -101,7 +101,7 @@ impl Rebalance {
     async fn run(admin: &Admin, ignore_freeze: bool, until: WaitArgs, deadline: Instant) -> anyhow::Result<Self> {
         let mut run = Self::start(admin, ignore_freeze).await?;
         for node in &run.left_out {
-            eprintln!("Node {node} gets no replicas, because it is unreachable or has a full disk.");
+            eprintln!("Node {node} gets no replicas, because it is unreachable or unhealthy: see `ctl status`.");
         }
         if !until.no_wait {
             let settled = run.wait(admin, ignore_freeze, until, deadline).await?;

@@ -147,7 +147,7 @@ pub struct NodeInput {
 pub struct RebalancedBody {
     /// The groups that will move to other nodes, two at a time, unless their size or load changes meanwhile.
     pub groups: Vec<MovedGroup>,
-    /// Active nodes that get no replicas, because they are unreachable or have a full disk.
+    /// Active nodes that get no replicas, because they are unreachable or unhealthy.
     pub left_out: BTreeSet<u64>,
 }
 

@@ -52,7 +52,7 @@ impl fmt::Display for Advice {
             ),
             Self::Unused(node) => write!(
                 out,
-                "no group uses node {node}: check its free disk space and memory, or add shards with `vestibule ctl groups`"
+                "no group uses node {node}: check its health and free memory, or add shards with `vestibule ctl groups`"
             ),
             Self::Oversized { group, memory_bytes, is_busy } => write!(
                 out,
