@@ -43,6 +43,17 @@ pub(crate) enum Mode {
     Disaster(Disaster),
 }
 
+impl Mode {
+    /// Whether the checks require that leaders stay, or choose replicas in advance. Other modes balance automatically.
+    fn needs_fixed_placement(self) -> bool {
+        use LastingFault::{GatewayLink, SlowDisks, SlowGateway, TunedDisks, TunedLinks};
+        matches!(
+            self,
+            Self::Disaster(_) | Self::Lasting(GatewayLink | SlowGateway | SlowDisks | TunedDisks | TunedLinks)
+        )
+    }
+}
+
 /// Why the mode has failed.
 enum Failure {
     Panic(String),
