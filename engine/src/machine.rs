@@ -91,7 +91,7 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
 
     /// The scheduled openings of the last day and the next ones, the earliest first, among sales that have not ended.
     /// Their number is bounded, and those nearest to `now` are preferred.
-    fn openings(&self, _now: Timestamp) -> Vec<ScheduledOpening> {
+    fn scheduled_openings(&self, _now: Timestamp) -> Vec<ScheduledOpening> {
         Vec::new()
     }
 

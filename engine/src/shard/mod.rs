@@ -438,7 +438,7 @@ impl StateMachine for Shard {
         self.estimate_memory() as u64
     }
 
-    fn openings(&self, now: Timestamp) -> Vec<crate::ScheduledOpening> {
+    fn scheduled_openings(&self, now: Timestamp) -> Vec<crate::ScheduledOpening> {
         self.showtimes.openings_around(now)
     }
 

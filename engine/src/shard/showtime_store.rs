@@ -212,7 +212,7 @@ impl Showtimes {
         self.openings.extend(to.map(|to| (to, id)));
     }
 
-    /// See [`StateMachine::openings`](crate::StateMachine::openings).
+    /// See [`StateMachine::scheduled_openings`](crate::StateMachine::scheduled_openings).
     pub(crate) fn openings_around(&self, now: Timestamp) -> Vec<ScheduledOpening> {
         let opening = |&(at, showtime): &(Timestamp, ShowtimeId)| {
             let head = &self.map[&showtime].as_active()?.queue.head;

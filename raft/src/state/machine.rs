@@ -116,7 +116,7 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
     }
 
     fn openings(&self, now: Timestamp) -> Vec<ScheduledOpening> {
-        self.machine.openings(now)
+        self.machine.scheduled_openings(now)
     }
 
     fn memory_bytes(&self) -> u64 {

@@ -162,7 +162,7 @@ fn idle_group_reports_when_pruning_is_due() {
 fn openings_ignore_ended_sales() {
     let mut shard = old_show();
     let showtime = ShowtimeId::new(GROUP, 2);
-    assert_eq!(shard.openings(Timestamp(DAY)), []);
+    assert_eq!(shard.scheduled_openings(Timestamp(DAY)), []);
     let create = CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
@@ -177,9 +177,9 @@ fn openings_ignore_ended_sales() {
     let loaded = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
     for at in [0, 3 * DAY, 5 * DAY].map(Timestamp) {
         let opening = crate::ScheduledOpening { showtime, at: Timestamp(4 * DAY), joined: 0 };
-        assert_eq!([&shard, &loaded].map(|shard| shard.openings(at)), [[opening]; 2]);
+        assert_eq!([&shard, &loaded].map(|shard| shard.scheduled_openings(at)), [[opening]; 2]);
     }
-    assert_eq!(shard.openings(Timestamp(6 * DAY)), []);
+    assert_eq!(shard.scheduled_openings(Timestamp(6 * DAY)), []);
 }
 
 /// Runs a script, then writes the rows so that every idle showtime can be compressed.
