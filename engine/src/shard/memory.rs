@@ -1,7 +1,7 @@
 //! The estimate of a shard's memory: see [`StateMachine::memory_bytes`](crate::StateMachine::memory_bytes).
 //!
 //! A container knows its own size, and extrapolates what its values own from a few of them. A derived index counts with
-//! the length of the table that it indexes. `tests/memory_estimate.rs` compares the estimate with resident memory.
+//! the length of the table that it indexes. `tests/memory_estimate.rs` compares the estimate with the allocator's count.
 
 use super::Shard;
 use super::counter::CounterRecord;
