@@ -1,17 +1,15 @@
-//! The files that `setup` writes.
+//! The public URL, and the configuration of a single host.
 
-use crate::cli::Proxy;
 use anyhow::{Context, ensure};
-use std::net::SocketAddr;
 
-const SAMPLE: &str = include_str!("../../deploy/debian/vestibule.toml");
+pub(super) const SAMPLE: &str = include_str!("../../deploy/debian/vestibule.toml");
 
 /// An HTTPS URL without a path. None of its characters needs quoting in a configuration file.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Origin {
     pub(super) url: String,
-    host: String,
-    port: u16,
+    pub(super) host: String,
+    pub(super) port: u16,
 }
 
 impl Origin {
@@ -21,13 +19,17 @@ impl Origin {
         let text = text.to_ascii_lowercase();
         let authority = text.trim_end_matches('/').strip_prefix("https://").context(EXPECTED)?;
         let (host, port) = authority.split_once(':').unwrap_or((authority, "443"));
-        let is_label = |it: &str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-        ensure!(host.len() <= 253 && host.split('.').all(is_label), EXPECTED);
+        ensure!(is_host_name(host), EXPECTED);
         let port = port.parse().ok().filter(|port| *port > 0).context(EXPECTED)?;
         ensure!(port != 8080, "the gateway itself uses port 8080, so the proxy needs another");
         let url = if port == 443 { format!("https://{host}") } else { format!("https://{host}:{port}") };
         Ok(Self { url, host: host.to_owned(), port })
     }
+}
+
+pub(super) fn is_host_name(text: &str) -> bool {
+    let is_label = |it: &str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    text.len() <= 253 && text.split('.').all(is_label)
 }
 
 /// The package's sample, changed for a proxy on this host.
@@ -39,31 +41,6 @@ pub(super) fn config(url: &str) -> String {
 pub(super) fn is_unedited(text: &str) -> bool {
     let url = text.lines().find_map(|line| line.strip_prefix("public_url = \"")?.strip_suffix('"'));
     text == SAMPLE || url.is_some_and(|url| text == config(url))
-}
-
-pub(super) struct ProxyFile {
-    pub(super) path: &'static str,
-    pub(super) text: String,
-    pub(super) instructions: &'static str,
-}
-
-pub(super) fn proxy(proxy: Proxy, origin: &Origin, gateway: SocketAddr) -> ProxyFile {
-    let (path, text, instructions) = match proxy {
-        Proxy::Caddy => (
-            "/etc/vestibule/Caddyfile",
-            include_str!("Caddyfile"),
-            "If Caddy serves no other site, install it with:\n\n  cp /etc/vestibule/Caddyfile /etc/caddy/Caddyfile\n  \
-             systemctl reload caddy",
-        ),
-        Proxy::Nginx => (
-            "/etc/vestibule/nginx-site.conf",
-            include_str!("nginx-site.conf"),
-            "Get the certificate that it names, for example with certbot, and install it with:\n\n  \
-             cp /etc/vestibule/nginx-site.conf /etc/nginx/sites-enabled/vestibule\n  systemctl reload nginx",
-        ),
-    };
-    let text = text.replace("URL", &origin.url).replace("HOST", &origin.host).replace("PORT", &origin.port.to_string());
-    ProxyFile { path, text: text.replace("GATEWAY", &gateway.to_string()), instructions }
 }
 
 #[cfg(test)]

@@ -1,11 +1,12 @@
-"""The Debian package on a host with systemd as its first process. The commands are those of docs/operations/install.md."""
+"""The Debian package on hosts with systemd as their first process. The commands are those of docs/operations/install.md."""
 
 import json
 import re
 import shutil
-import tempfile
 
-from support import ROOT, ProcessTest, released, run, upgrade_with_a_stop, vestibule, wait_for
+import three_hosts
+from package_host import package
+from support import ROOT, ProcessTest, released, run, upgrade_with_a_stop, wait_for
 
 HOST = ROOT / "tests/deploy/systemd_host.sh"
 CONFIG = "/etc/vestibule/vestibule.toml"
@@ -26,15 +27,10 @@ def recipes(root):
 
 
 class Systemd(ProcessTest):
-    @classmethod
-    def setUpClass(cls):
-        directory = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="vestibule-deb-"))
-        cls.package = run(ROOT / "deploy/debian/build", vestibule(), directory, "-Znone").stdout.strip()
-
     def setUp(self):
         self.boot()
         self.addCleanup(self.power_off)
-        shutil.copy(self.package, self.directory / "share")
+        shutil.copy(package(), self.directory / "share")
         # An unoptimised build is too slow for 64 groups.
         self.shell("systemctl set-environment VESTIBULE_GROUPS=2")
 
@@ -161,3 +157,43 @@ class Systemd(ProcessTest):
 
         self.shell(f"dpkg --install old/*.deb </dev/null; systemctl restart {SERVICES}")
         self.assert_sells(showtime)
+
+
+class SystemdHost(three_hosts.Host):
+    def __init__(self, test, label):
+        self.test = test
+        self.directory = test.directory / label
+        self.boot()
+        test.addCleanup(self.destroy)
+        shutil.copy(package(), self.directory / "share")
+        self.shell(r"""dpkg --install vestibule_*.deb; systemctl stop caddy; cd /etc/systemd/system; mkdir caddy.service.d
+            printf '[Service]\nExecStart=\nExecStart=%s run\nExecReload=\nExecReload=%s reload\n' \
+                caddy-with-test-ca caddy-with-test-ca >caddy.service.d/override.conf
+            systemctl daemon-reload""")
+
+    def boot(self):
+        self.process = self.test.start(self.directory.name, HOST, self.directory, "boot")
+        wait_for("systemd", lambda: self.attempt("systemctl is-active caddy", check=False).returncode == 0, interval=0.5)
+        self.pid = int(run("pgrep", "--exact", "--parent", (self.directory / "pid").read_text().strip(), "systemd").stdout)
+
+    def attempt(self, script, **options):
+        script = f"cd /share; export VESTIBULE_CONFIG={CONFIG}\n{script}"
+        return run(HOST, self.directory, "run", "timeout", 200, "bash", "-ec", script, timeout=210, **options)
+
+    def reboot(self):
+        self.destroy()
+        self.boot()
+
+    def destroy(self):
+        if self.process.running():
+            self.process.log.write_text(self.shell("journalctl --unit 'vestibule-*' --unit caddy --lines 30"))
+            self.attempt("systemctl poweroff", check=False)
+            self.process.wait(120)
+
+
+class ThreeHosts(three_hosts.Walkthrough):
+    def new_host(self, label):
+        return SystemdHost(self, label)
+
+    def test_three_hosts_sell_survive_the_loss_of_the_first_and_get_a_fourth(self):
+        self.walk_through()

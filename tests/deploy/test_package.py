@@ -1,54 +1,23 @@
 """Installs the Debian package, and runs the commands of its units. It needs root.
 
-Each test has a private network, and overlays on /etc, /usr and /var, so the machine is left unchanged. systemd itself does not
-run: `service_command` applies a unit's user, directories and credentials, and records the system calls that it would refuse.
+Each test has a private network, and overlays on /etc, /usr and /var, so the machine is left unchanged.
 """
 
 import json
 import re
-import shlex
 import socket
-import tempfile
-from collections import defaultdict
-from functools import cache
 from pathlib import Path
 
-from support import ROOT, ProcessTest, run, tool, vestibule, wait_for
+from package_host import PRIVATE_MACHINE, UNITS, PackageHost, package
+from support import ROOT, ProcessTest, run, tool, wait_for
 
-UNITS = "/usr/lib/systemd/system"
 CONFIG = "/etc/vestibule/vestibule.toml"
 DAEMONS = ["node", "gateway", "relay"]
 SERVICES = [*DAEMONS, "backup", "continuous-backup"]
 URL = "http://127.0.0.1:8080"
 
-PRIVATE_MACHINE = """
-mount -t tmpfs tmpfs layers
-for name in etc usr var; do
-  mkdir layers/$name layers/$name.work
-  mount -t overlay overlay -o lowerdir=/$name,upperdir=$PWD/layers/$name,workdir=$PWD/layers/$name.work /$name
-done
-mount -t tmpfs tmpfs /run
-ip link set lo up
-echo ready
-exec sleep infinity
-"""
 
-
-@cache
-def system_calls(name):
-    """Expands a group such as `@system-service`."""
-    if not name.startswith("@"):
-        return {name}
-    members = [line.strip() for line in run(tool("systemd-analyze"), "syscall-filter", name).stdout.splitlines()[1:]]
-    return set().union(*(system_calls(member) for member in members if member and not member.startswith("#")))
-
-
-class PackageTest(ProcessTest):
-    @classmethod
-    def setUpClass(cls):
-        directory = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="vestibule-deb-"))
-        cls.package = run(ROOT / "deploy/debian/build", vestibule(), directory, "-Znone").stdout.strip()
-
+class PackageTest(ProcessTest, PackageHost):
     def setUp(self):
         (self.directory / "layers").mkdir()
         machine = self.start("machine", tool("unshare"), "--mount", "--net", "sh", "-ec", PRIVATE_MACHINE)
@@ -57,58 +26,14 @@ class PackageTest(ProcessTest):
         self.enter = [tool("nsenter"), "--target", machine.popen.pid, "--mount", "--net"]
         self.install()
 
-    def inside(self, *command, **options):
-        return run(*self.enter, *command, **options)
-
-    def shell(self, script):
-        # Unlike Python's timeout, this one also ends the shell's children.
-        return self.inside("timeout", "90", "sh", "-ec", script).stdout.strip()
-
     def exists(self, path):
         return self.shell(f"if [ -e {path} ] || [ -L {path} ]; then echo yes; fi") == "yes"
 
     def install(self):
-        return self.inside("dpkg", "--no-triggers", "--install", self.package).stdout
-
-    def settings(self, service):
-        """Returns the values of each key in the installed unit and its drop-in."""
-        settings = defaultdict(list)
-        text = self.shell(f"cat {UNITS}/vestibule-{service}.service {UNITS}/vestibule-.service.d/*.conf $(ls {UNITS}/vestibule-{service}.service.d/* || true)")
-        for key, value in re.findall(r"^(\w+)=(.*)$", text, re.MULTILINE):
-            settings[key].append(value)
-        return settings
-
-    def service_command(self, service):
-        """Returns a command that runs the unit's `ExecStart`. System calls outside its filter go to /run/SERVICE/refused."""
-        settings = self.settings(service)
-        (*_, user), (group,), (command,) = settings["User"], settings["Group"], settings["ExecStart"]
-        owner = f"-o {user} -g {group}"
-        self.shell(f"install -d {owner} /run/{service}")
-        for credential in settings["LoadCredential"]:
-            name, source = credential.split(":")
-            self.shell(f"install {owner} -m 400 {source} /run/{service}/{name}")
-
-        allowed = set()
-        for rule in settings["SystemCallFilter"]:
-            calls = set().union(*map(system_calls, rule.lstrip("~").split()))
-            allowed = allowed - calls if rule.startswith("~") else allowed | calls
-
-        mounts = [f"mount --bind /var/lib/{name} /var/lib/{name}" for name in settings["StateDirectory"]]
-        mounts += [f"mount -o remount,bind,ro {path}" for path in ["/etc", "/usr", "/var"]]
-        mounts += [f"mount -t tmpfs -o mode=0 tmpfs {path.lstrip('-')}" for path in settings["InaccessiblePaths"][0].split()]
-        mounts += ["mount -t tmpfs tmpfs /tmp"]
-        script = "\n".join([*mounts, f"umask {settings['UMask'][0]}", 'exec "$@"'])
-        return [
-            *(*self.enter, "unshare", "--mount", "sh", "-ec", script, "sh"),
-            *("setpriv", "--reuid", user, "--regid", group, "--clear-groups", "--no-new-privs", "--reset-env"),
-            *("env", "NOTIFY_SOCKET=/run/notify"),
-            *(tool("strace"), "-D", "-f", "--seccomp-bpf", "-qq", "-o", f"/run/{service}/refused", "-e", "signal=none"),
-            *("-e", "trace=!" + ",".join(f"?{call}" for call in sorted(allowed))),
-            *shlex.split(command.replace("${CREDENTIALS_DIRECTORY}", f"/run/{service}")),
-        ]
+        return self.inside("dpkg", "--no-triggers", "--install", package()).stdout
 
     def test_units_are_valid_and_hardened(self):
-        units = [f"{UNITS}/vestibule-{service}.service" for service in SERVICES]
+        units = [f"{UNITS}/vestibule-{service}.service" for service in [*SERVICES, "init"]]
         # It reports unknown keys, but does not fail for them.
         verified = self.inside(tool("systemd-analyze"), "verify", *units, f"{UNITS}/vestibule-backup.timer")
         self.assertNotIn("vestibule", verified.stdout + verified.stderr)
@@ -123,7 +48,7 @@ class PackageTest(ProcessTest):
             self.assertIn(str(code), self.settings(service)["RestartPreventExitStatus"][0].split(), service)
 
     def test_units_sell_tickets_with_the_sample_configuration(self):
-        # nightly_systemd.py runs `setup`, and the script that gives the node its key.
+        # test_setup.py runs `setup`, and the script that gives the node its key.
         self.shell("""cd /etc/vestibule/certs; vestibule ctl certs . --node node-1 --gateway --operator
             chmod 644 *.pem; chown vestibule gateway.key; chown vestibule-node node-1.key""")
         self.shell(rf"sed -i 's/^\[gateway]$/&\nsandbox_payments = true/' {CONFIG}")
@@ -169,7 +94,7 @@ class PackageTest(ProcessTest):
 
     def test_installed_manual_has_no_dead_links(self):
         manual = self.directory / "unpacked/usr/share/doc/vestibule"
-        run("dpkg", "--extract", self.package, self.directory / "unpacked")
+        run("dpkg", "--extract", package(), self.directory / "unpacked")
         links = [page.parent / it for page in manual.rglob("*.md") for it in re.findall(r"\]\(([^)#: ]+)[)#]", page.read_text())]
         self.assertGreater(len(links), 100)
         self.assertEqual([it for it in links if not it.exists()], [])
