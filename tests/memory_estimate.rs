@@ -2,29 +2,24 @@
 //!
 //! This program has only one test, because another would disturb the measurement.
 
+use cap::Cap;
+use std::alloc::System;
 use std::sync::Arc;
 use vestibule_engine::*;
 
 #[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+static ALLOCATOR: Cap<System> = Cap::new(System, usize::MAX);
 
 const GROUP: GroupId = GroupId(1);
 const SHOWTIME: ShowtimeId = ShowtimeId::new(GROUP, 1);
 const START: Timestamp = Timestamp(1_800_000_000_000);
 const MONTH: Millis = Millis::from_secs(30 * 24 * 3_600);
 const PRICE: Money = Money { amount: 5_000, currency: Currency(*b"EUR") };
-/// The allocator counts page by page, so it can lag by a few pages.
-const NOISE_BYTES: u64 = 256 << 10;
+/// The estimate includes what a real allocator adds to small blocks, and this count does not.
+const SLACK_BYTES: u64 = 256 << 10;
 
 fn allocated_bytes() -> u64 {
-    mimalloc::collect(true);
-    let text = mimalloc::stats_json().expect("mimalloc has statistics").to_string();
-    let current = |name: &str| {
-        let line = text.lines().find(|line| line.contains(name)).expect("mimalloc has this count");
-        let (_, rest) = line.split_once("\"current\": ").expect("a count has a current value");
-        rest.trim_end_matches([' ', '}', ',']).parse::<u64>().expect("the value is a number")
-    };
-    current("\"malloc_normal\"") + current("\"malloc_huge\"")
+    ALLOCATOR.allocated() as u64
 }
 
 fn random(number: u64) -> u128 {
@@ -103,7 +98,7 @@ impl Measured {
         let allocated = allocated_bytes().saturating_sub(self.allocated_before);
         let line = format!("{what}: estimated {} KiB, allocated {} KiB", estimate >> 10, allocated >> 10);
         println!("{line}");
-        (estimate.abs_diff(allocated) > allocated * 3 / 10 + NOISE_BYTES).then_some(line)
+        (estimate.abs_diff(allocated) > allocated * 3 / 10 + SLACK_BYTES).then_some(line)
     }
 }
 

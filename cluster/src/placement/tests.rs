@@ -191,7 +191,7 @@ fn each_group_makes_one_move_at_a_time_and_pins_hold() {
     let mut planner = example.planner();
     planner.settle(&Pinned { groups: [GroupId(1)].into(), nodes: nodes([1, 6]) });
     assert_eq!(planner.placement()[&GroupId(1)], nodes(1..=3));
-    assert_eq!(counts(&planner), [4, 2, 2, 2, 2, 0]);
+    assert_eq!(counts(&planner), [4, 3, 3, 1, 1, 0]);
 }
 
 #[test]

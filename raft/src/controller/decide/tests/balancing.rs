@@ -76,8 +76,10 @@ fn heavy_shards_move_first_and_two_at_a_time() {
     shard(&mut moving, 4).desired_voters = nodes([1, 3, 5]);
     assert_eq!(planned(&moving), (vec![], BalanceState::Moving));
 
-    let expected: Vec<u32> = forecast(&grown).iter().map(|it| it.group).collect();
-    assert!(settle(&mut grown) >= expected.len() && (3..=6).all(|id| expected.contains(&id)), "{expected:?}");
+    let expected = forecast(&grown);
+    assert!(settle(&mut grown) >= expected.len() && expected.iter().any(|it| it.group == 3), "{expected:?}");
+    let heavy_on = |node| (3..=6).filter(|id| grown.groups[&GroupId(*id)].desired_voters.contains(&node)).count();
+    assert_eq!([1, 2, 3, 4, 5, 6].map(heavy_on), [2; 6]);
     assert_eq!(planned(&grown), (vec![], BalanceState::Settled));
     let shares = report(&grown, BalanceState::Settled).nodes;
     assert!(shares.len() == 6 && shares.iter().all(|it| it.weight * 10 <= it.share * 11), "{shares:?}");
