@@ -20,7 +20,13 @@ const SERVICES: [&[&str]; 4] = [&["node"], &["gateway"], &["relay"], &["ctl", "b
 
 /// Prints one line for each check, and exits with 2 if any has failed.
 pub(crate) fn run(args: &CheckConfigArgs, config: Option<&Path>) -> anyhow::Result<ExitCode> {
-    let results = run_checks(&args.command, config).unwrap_or_else(|error| vec![("file".to_owned(), Err(error))]);
+    // A cluster client starts tasks that connect to the nodes. Nothing drives this runtime, so they never run.
+    let idle = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let results = {
+        let _entered = idle.enter();
+        run_checks(&args.command, config).unwrap_or_else(|error| vec![("file".to_owned(), Err(error))])
+    };
+    idle.shutdown_background();
     for (name, result) in &results {
         match result {
             Ok(()) => println!("{name}: ok"),

@@ -123,9 +123,16 @@ pub(super) fn check_services() -> anyhow::Result<()> {
         check.args("--reuid vestibule --regid vestibule --clear-groups /usr/bin/vestibule --config".split(' '));
         let output = check.args([CONFIG, "check-config", service]).current_dir("/").output();
         let output = output.context("cannot run setpriv")?;
-        let said = if output.stdout.is_empty() { &output.stderr } else { &output.stdout };
-        let said = String::from_utf8_lossy(said);
-        ensure!(output.status.success(), "{}. Correct this, and run setup again", said.trim());
+        let verdict = String::from_utf8_lossy(&output.stdout);
+        let log = String::from_utf8_lossy(&output.stderr);
+        let is_invalid = output.status.code() == Some(2) && !verdict.is_empty();
+        ensure!(!is_invalid, "{}. Correct this, and run setup again", verdict.trim());
+        ensure!(
+            output.status.success(),
+            "`vestibule check-config {service}` ended with {}: {}",
+            output.status,
+            log.trim()
+        );
     }
     Ok(())
 }

@@ -196,7 +196,7 @@ class Walkthrough(ProcessTest, ABC):
         self.hosts["a"].destroy()
         self.assert_valid("b", *ticket)
         self.assert_valid("b", *self.buy("c", showtime))
-        wait_for("the ticket's email", lambda: "To: c@buyer.example" in self.mail.output())
+        wait_for("the ticket's email", lambda: re.search("^To: .*c@buyer.example", self.mail.output(), re.M))
 
         self.add_host("a").shell("base64 -d | gunzip >vestibule.tar", copy)
         self.follow_manual("a", "tar -xf")
