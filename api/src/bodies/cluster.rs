@@ -22,13 +22,13 @@ pub struct ClusterBody {
     /// Omitted while the metadata group has no leader.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    pub balance: Option<BalanceBody>,
+    pub balance: Option<ClusterBalanceBody>,
 }
 
 /// How well the shards are spread over the nodes.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct BalanceBody {
+pub struct ClusterBalanceBody {
     /// `settled` if no permitted move would improve the balance. Otherwise replicas are `moving`, or will move once the
     /// nodes are stable (`waiting`) or a freeze ends (`frozen`).
     pub state: BalanceState,

@@ -2,7 +2,7 @@
 
 use crate::services::ClusterOverview;
 use vestibule_api::bodies::cluster::{
-    BalanceBody, ClusterBody, FollowerBody, FreezeBody, GroupBody, LedBody, NodeBody, ReportBody,
+    ClusterBalanceBody, ClusterBody, FollowerBody, FreezeBody, GroupBody, LedBody, NodeBody, ReportBody,
 };
 use vestibule_api::time::Time;
 use vestibule_api::words::{BalanceState, NodeState};
@@ -69,13 +69,13 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
     }
 }
 
-fn balance_body(balance: &v1::Balance) -> BalanceBody {
+fn balance_body(balance: &v1::Balance) -> ClusterBalanceBody {
     let freeze = |it: &v1::Freeze| FreezeBody {
         group: it.group,
         nodes: it.nodes.clone(),
         until: Time::from(Timestamp(it.until)),
     };
-    BalanceBody {
+    ClusterBalanceBody {
         state: match balance.state() {
             v1::BalanceState::Settled => BalanceState::Settled,
             v1::BalanceState::Moving => BalanceState::Moving,
