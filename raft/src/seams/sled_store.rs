@@ -119,6 +119,16 @@ impl Database {
         Ok(flushed.objects_flushed)
     }
 
+    /// Flushes until nothing is left to write. Each flush may relocate leaves that the previous one left fragmented.
+    fn flush_all(&mut self) -> io::Result<()> {
+        for _ in 0..LAST_FLUSHES_MAX {
+            if self.flush()? == 0 {
+                break;
+            }
+        }
+        Ok(())
+    }
+
     fn record_written(&mut self, bytes: usize) -> io::Result<()> {
         self.unflushed += bytes;
         if self.unflushed < UNFLUSHED_BYTES_MAX { Ok(()) } else { self.flush().map(drop) }
@@ -127,17 +137,11 @@ impl Database {
 
 impl Drop for Database {
     fn drop(&mut self) {
-        // sled's destructor flushes, and aborts the process if that fails. So flush here until nothing is left to
-        // write; each flush may relocate leaves that the previous one left fragmented. A failed database is leaked
-        // instead of dropped.
-        for _ in 0..LAST_FLUSHES_MAX {
-            match self.flush() {
-                Ok(0) => return,
-                Ok(_) => {}
-                Err(_) => break,
-            }
+        // sled's destructor flushes, and aborts the process if that fails. So flush here first. A failed database is
+        // leaked instead of dropped.
+        if self.flush_all().is_err() {
+            std::mem::forget(self.db.take());
         }
-        std::mem::forget(self.db.take().filter(|_| self.failed.is_some()));
     }
 }
 
@@ -250,7 +254,7 @@ impl SledStore {
     /// Closes and opens the database, as a restart does. A crash in between loses nothing, because of the flush.
     fn reopen(&self) -> io::Result<()> {
         let mut database = self.lock();
-        database.flush()?;
+        database.flush_all()?;
         *database = Database::new(None);
         *database = open(&self.directory, self.timeout).map_err(to_io)?;
         Ok(())

@@ -196,6 +196,8 @@ impl AccountService {
         let orders = answers.iter().flat_map(|(_, orders)| orders).filter(|(order, _)| order.placed_at <= until);
         let orders: BTreeSet<_> = orders.map(|(order, _)| order.order).collect();
         erase_credits_of_orders(self, organisation, &orders).await?;
+        // A shard that has not listed its orders waits for the next attempt, or their credits would be missed.
+        let answered: BTreeSet<GroupId> = answers.iter().map(|(group, _)| *group).collect();
         let with_orders = answers.into_iter().filter(|(_, orders)| !orders.is_empty());
         let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
         for (group, records) in
@@ -204,9 +206,11 @@ impl AccountService {
             is_complete &= records.is_ok();
             let records = records.unwrap_or_default();
             let is_mentioned = records.mentioned_by.contains(&organisation);
-            groups.extend(
-                (is_mentioned || !records.entries.is_empty() || !records.transfers.is_empty()).then_some(group),
-            );
+            if answered.contains(&group)
+                && (is_mentioned || !records.entries.is_empty() || !records.transfers.is_empty())
+            {
+                groups.insert(group);
+            }
         }
         let mut all = 0;
         let is_delayed = !is_complete;
