@@ -25,6 +25,8 @@ pub(super) fn issue(others: &[Host]) -> anyhow::Result<()> {
     let mut wanted = Vec::from(own.map(|(role, name)| (role, name.to_owned())));
     wanted.extend(others.iter().flat_map(|host| [("node", host.node()), ("gateway", gateway_of(host))]));
     let has_ca = fs::exists(format!("{CERTS}/ca.pem"))?;
+    // The operator may keep the CA's key elsewhere, and renew the certificates by hand.
+    let can_renew = fs::exists(format!("{CERTS}/ca.key"))?;
     let mut options = String::new();
     let mut renew = "";
     for (role, name) in &wanted {
@@ -38,11 +40,15 @@ pub(super) fn issue(others: &[Host]) -> anyhow::Result<()> {
             if !is_due(&path)? {
                 continue;
             }
+            if !can_renew {
+                println!("{path} expires within a year. Setup renews it only if {CERTS}/ca.key is there.");
+                continue;
+            }
             renew = " --renew";
         }
         write!(options, " --{role} {name}")?;
     }
-    if has_ca && is_due(&format!("{CERTS}/ca.pem"))? {
+    if has_ca && can_renew && is_due(&format!("{CERTS}/ca.pem"))? {
         renew = " --renew";
     }
     options.push_str(renew);

@@ -9,11 +9,13 @@ use super::templates::SAMPLE;
 use crate::admin::cluster_admin;
 use crate::config::ConfigFile;
 use anyhow::{Context, bail, ensure};
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{Read, Write};
 use std::path::Path;
 use std::time::{Duration, Instant};
 use vestibule_cluster::admin::Admin;
+use vestibule_proto::v1::NodeDescription;
 
 /// Far more than a configuration and its secrets need.
 const FILE_LEN_MAX: u64 = 64 << 20;
@@ -25,7 +27,12 @@ pub(super) async fn run(path: &Path, state: Option<State>) -> anyhow::Result<()>
     let refused = || format!("{} was not used, and nothing was changed", path.display());
     let file = read(path).with_context(refused)?;
     let member = match state {
-        Some(State::First(_)) => bail!("{}: this is the first host, and the file is for {}", refused(), file.host.name),
+        Some(State::First(_)) => bail!(
+            "{}: this is the first host, and the file is for {}. If you used --hosts here by mistake, see \"Start again\" in \
+             {MANUAL}",
+            refused(),
+            file.host.name
+        ),
         Some(State::Other(member)) => Some(member),
         None => None,
     };
@@ -37,9 +44,13 @@ pub(super) async fn run(path: &Path, state: Option<State>) -> anyhow::Result<()>
 
     if let Some(present) = present
         && ![SAMPLE, &config].contains(&present.as_str())
-        && member.is_none_or(|it| it.config_checksum != crc32c::crc32c(present.as_bytes()))
+        && member.as_ref().is_none_or(|it| it.config_checksum != crc32c::crc32c(present.as_bytes()))
     {
         keep_edited_config()?;
+    }
+    // The list of hosts has changed before the cluster's start, so this key may now be that of another host.
+    if let Some(former) = member.map(|it| it.host.node()).filter(|it| *it != file.host.node()) {
+        system::execute(&format!("rm --force {CERTS}/{former}.pem {CERTS}/{former}.key"))?;
     }
     install(&file, &config)?;
     system::check_services()?;
@@ -68,8 +79,7 @@ fn check(file: &HostFile, member: Option<&Member>, data: &str, config: &str) -> 
             member.first_host
         ),
         _ if system::has_data(Path::new(data)) => bail!(
-            "{data} has the data of another cluster or node. If you no longer need it, stop vestibule-node, move that \
-             directory away, and run setup again"
+            "{data} has the data of another cluster or node. If you no longer need it, see \"Start again\" in {MANUAL}"
         ),
         Some(_) => {}
         None => ensure!(
@@ -77,9 +87,25 @@ fn check(file: &HostFile, member: Option<&Member>, data: &str, config: &str) -> 
             "{CERTS} already has certificates. If you no longer need them, move them away, and run setup again"
         ),
     }
+    require_same_cluster(config, Path::new(data))?;
     let mut draft = tempfile::NamedTempFile::new_in(system::DIRECTORY)?;
     draft.write_all(config.as_bytes())?;
     ConfigFile::load(draft.path()).map(drop).context("this host may have another version of Vestibule than the first")
+}
+
+/// A restore renames the cluster. With an earlier file, the node would keep running, but never start again.
+pub(super) fn require_same_cluster(config: &str, data: &Path) -> anyhow::Result<()> {
+    if let Some(named) = settings::cluster_name(config)?
+        && let Some(found) = system::cluster_of(data)
+    {
+        ensure!(
+            named == found,
+            "it is for the cluster {named:?}, but {} belongs to {found:?}. After a restore, set `cluster` on the first \
+             host, run setup there, and copy the new file",
+            data.display()
+        );
+    }
+    Ok(())
 }
 
 fn keep_edited_config() -> anyhow::Result<()> {
@@ -127,6 +153,12 @@ async fn report_progress(admin: &Admin, file: &HostFile) -> anyhow::Result<()> {
             println!("Buyers reach it once the shop's DNS name or load balancer has its public address.");
             return Ok(());
         }
+        let outdated = outdated_hosts(&found.values().flatten().collect::<Vec<_>>());
+        if !outdated.is_empty() {
+            println!("The cluster starts by itself once these hosts are set up with their current files:\n");
+            println!("  {}", outdated.join("\n  "));
+            return Ok(());
+        }
         if found.values().all(Result::is_ok) || found.values().flatten().any(|it| it.node != 0) {
             heard_at = Instant::now();
         }
@@ -147,5 +179,16 @@ async fn report_progress(admin: &Admin, file: &HostFile) -> anyhow::Result<()> {
              and on the first host. See {MANUAL}"
         );
         tokio::time::sleep(cluster_admin::POLL_INTERVAL).await;
+    }
+}
+
+/// The addresses of the nodes that keep a new cluster from starting, because they list other hosts than the first does.
+pub(super) fn outdated_hosts<'a>(nodes: &[&'a NodeDescription]) -> Vec<&'a str> {
+    let seeds = |node: &'a NodeDescription| node.seeds.iter().collect::<BTreeSet<_>>();
+    match nodes.iter().find(|it| it.name == "node-1") {
+        Some(first) if nodes.iter().all(|it| it.node == 0) => {
+            nodes.iter().copied().filter(|it| seeds(it) != seeds(first)).map(|it| it.address.as_str()).collect()
+        }
+        _ => Vec::new(),
     }
 }

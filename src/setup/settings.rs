@@ -17,6 +17,7 @@ use toml::{Table, Value};
 /// The directory in which a further host keeps the files that the shared settings name.
 pub(super) const SHARED: &str = "/etc/vestibule/shared";
 const DEFAULT_DATA: &str = "/var/lib/vestibule/node";
+const DEFAULT_CLUSTER: &str = "vestibule";
 const SERVICES: [&str; 3] = ["node", "gateway", "relay"];
 /// The sections that hold settings, and the options that name a separate file in their place.
 const SETTINGS: [&str; 3] = ["payments", "sign_in", "relay"];
@@ -154,6 +155,13 @@ pub(super) fn merge(received: &str, present: &str, keep_ctl: bool) -> anyhow::Re
 pub(super) fn data_directory(text: &str) -> anyhow::Result<String> {
     let table = parse(text)?;
     get(&table, "node", "data").and_then(Value::as_str).map(str::to_owned).context("`data` must be a path")
+}
+
+/// The name of the node's cluster, unless it is read from a file.
+pub(super) fn cluster_name(text: &str) -> anyhow::Result<Option<String>> {
+    let table = parse(text)?;
+    let name = get(&table, "node", "cluster").or(table.get("cluster"));
+    Ok(name.map_or(Some(DEFAULT_CLUSTER), Value::as_str).map(str::to_owned))
 }
 
 fn is_service_option(key: &str) -> bool {

@@ -80,6 +80,12 @@ pub(super) fn has_data(directory: &Path) -> bool {
     ["identity", "wal"].iter().any(|name| directory.join(name).exists())
 }
 
+/// The name of the cluster to which a data directory belongs.
+pub(super) fn cluster_of(directory: &Path) -> Option<String> {
+    let identity = fs::read_to_string(directory.join("identity")).ok()?;
+    identity.lines().find_map(|line| line.strip_prefix("cluster ")).map(str::to_owned)
+}
+
 /// A new cluster beside the backups of an earlier one is probably a mistake.
 pub(super) fn require_no_backups(data: &Path) -> anyhow::Result<()> {
     ensure!(

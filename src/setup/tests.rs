@@ -2,6 +2,7 @@
 
 use super::first_host::read_shared_file;
 use super::host_file::HostFile;
+use super::other_host::{outdated_hosts, require_same_cluster};
 use super::proxy::challenge_site;
 use super::settings::{self, Shared};
 use super::state::{Cluster, Host};
@@ -10,6 +11,9 @@ use crate::cli::{Command, Proxy};
 use crate::config::{ConfigFile, Invocation};
 use std::fs;
 use std::path::Path;
+use vestibule_proto::v1::NodeDescription;
+use vestibule_raft::data::DataDir;
+use vestibule_raft::seams::SystemIds;
 
 const URL: &str = "https://tickets.example";
 const SETTINGS: &str = r#"
@@ -115,6 +119,37 @@ fn further_host_keeps_its_own_keys() {
     assert_eq!((node.data.to_str(), node.zone.as_deref(), node.key_days), (Some("/srv/data"), Some("west"), 60));
     assert!(!load(&merged).has_section(&["ctl"]));
     assert!(load(&settings::merge(&received, &present, true).unwrap()).has_section(&["ctl", "backup"]));
+}
+
+#[test]
+fn file_from_before_a_restore_is_refused() {
+    let before = host_file(SAMPLE).config;
+    let after = host_file(&format!("cluster = 'second'\n{SAMPLE}")).config;
+    let root = tempfile::tempdir().unwrap();
+    DataDir::open(&root.path().join("original"), &node_of(&before).cluster, 2, &SystemIds).unwrap();
+    DataDir::open(&root.path().join("restored"), "second", 2, &SystemIds).unwrap();
+    let fits = |config| {
+        ["empty", "original", "restored"].map(|name| require_same_cluster(config, &root.path().join(name)).is_ok())
+    };
+    assert_eq!(fits(&before), [true, true, false]);
+    assert_eq!(fits(&after), [true, false, true]);
+}
+
+#[test]
+fn host_with_a_mistyped_list_is_named_until_the_cluster_has_started() {
+    let node = |name: &str, address: &str, seeds: [&str; 3]| NodeDescription {
+        name: name.to_owned(),
+        address: address.to_owned(),
+        seeds: seeds.map(str::to_owned).into(),
+        ..NodeDescription::default()
+    };
+    let mut first = node("node-1", "a", ["a", "b", "c"]);
+    let second = node("node-2", "b", ["a", "b", "cc"]);
+    let third = node("node-3", "c", ["c", "b", "a"]);
+    assert_eq!(outdated_hosts(&[&first, &second, &third]), ["b"]);
+    // Once a host is added to a running cluster, the lists differ too.
+    first.node = 1;
+    assert!(outdated_hosts(&[&first, &second, &third]).is_empty());
 }
 
 #[test]

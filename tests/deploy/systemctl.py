@@ -90,6 +90,10 @@ def main(words: list[str]) -> None:
         case ["enable", *units]:
             for unit in units:
                 (ENABLED / unit).touch()
+        case ["disable", "--now", *units]:
+            for unit in units:
+                (ENABLED / unit).unlink(missing_ok=True)
+            main(["stop", *units])
         case ["start", *units]:
             for unit in units:
                 start(unit)

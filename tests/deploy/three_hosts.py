@@ -15,6 +15,7 @@ from typing import Any
 from support import ROOT, ProcessTest, run, tool, wait_for
 
 CONFIG = "/etc/vestibule/vestibule.toml"
+CERTS = "/etc/vestibule/certs"
 URL = "https://tickets.example"
 HUB = "10.78.0.1"
 ADDRESSES = {"a": "10.78.0.11", "b": "10.78.0.12", "c": "10.78.0.13", "d": "10.78.0.14"}
@@ -227,6 +228,12 @@ class Walkthrough(ProcessTest, ABC):
         self.assert_refused("b", "b.internal.setup", "has the data of another cluster")
         self.assert_refused("b", f"{options} --hosts b.internal,a.internal,c.internal", "this host has data")
         second.shell("rm -r /var/lib/vestibule/node")
+        self.start_again_after_mistake("b")
+        # An earlier list of hosts made this one the third.
+        third = {"name": "b.internal", "number": 3}
+        former = {"cluster_id": "", "first_host": "a", "host": third, "written_at_ms": 0, "config_checksum": 0}
+        second.shell("cat >/etc/vestibule/setup.json", json.dumps({"other": former}))
+        second.shell("install -D /dev/null /etc/vestibule/certs/node-3.key")
         self.follow_manual("b", "vestibule setup b.internal")
         wait_for("b's certificate", lambda: self.curl("b", "-i", f"{URL}/health/live"))
         self.point_dns_at("b")
@@ -238,6 +245,15 @@ class Walkthrough(ProcessTest, ABC):
         self.copy_file("c", to="c")
         self.follow_manual("c", "vestibule setup c.internal")
         return link[0]
+
+    def start_again_after_mistake(self, name: str) -> None:
+        """Gives this host the state of a first host, and undoes that with the manual's commands."""
+        host = self.hosts[name]
+        host.shell("cat >/etc/vestibule/setup.json", self.hosts["a"].shell("cat /etc/vestibule/setup.json"))
+        self.assert_refused(name, f"{name}.internal.setup", '"Start again"')
+        section = (ROOT / "docs/operations/install.md").read_text().split("### Start again")[1]
+        host.shell(section.split("```")[1].removeprefix("console"))
+        self.assertEqual(host.shell("ls /etc/vestibule"), "vestibule.toml")
 
     def accept_invitation(self, link: str) -> None:
         html = ["-H", "Accept: text/html"]
@@ -274,7 +290,12 @@ class Walkthrough(ProcessTest, ABC):
         self.assert_refused("a", "", "begin with sk_")
 
         first.shell("echo sk_test_second >/etc/vestibule/stripe-key")
-        self.assertIn("is already a member", first.shell("vestibule setup --admin boxoffice@theatre.example"))
+        # Without the CA's key, a certificate in its last year is kept.
+        first.shell(f"cp -p {CERTS}/operator.pem .; vestibule ctl certs {CERTS} --operator --renew --days 300")
+        first.shell(f"mv {CERTS}/ca.key .")
+        said = first.shell("vestibule setup --admin boxoffice@theatre.example")
+        self.assertRegex(said, "(?s)operator.pem expires within a year.*is already a member")
+        first.shell(f"mv ca.key operator.pem {CERTS}")
         second.shell(f"mv b.internal.setup old.setup; echo '# mine' >>{CONFIG}")
         self.copy_file("b", to="b")
         self.assertIn("That version is kept", second.shell("vestibule setup b.internal.setup"))
