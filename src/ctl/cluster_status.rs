@@ -596,7 +596,10 @@ fn print_groups(whole: &Status, all: bool) {
             led.lag(),
             status.level.max(1),
             share_of_core(status.cost_micros),
-            format!("{} MiB", status.memory_bytes.div_ceil(1 << 20)),
+            match status.memory_bytes {
+                0 => "-".to_owned(),
+                bytes => format!("{} MiB", bytes.div_ceil(1 << 20)),
+            },
             list(&status.voters),
             list(&status.learners),
         );

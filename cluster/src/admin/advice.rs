@@ -52,15 +52,19 @@ impl fmt::Display for Advice {
             ),
             Self::Unused(node) => write!(
                 out,
-                "no group uses node {node}: check its health and free memory, or add shards with `vestibule ctl groups`"
+                "no group uses node {node}: check that all nodes are healthy and that it has free memory, or add shards \
+                 with `vestibule ctl groups`"
             ),
-            Self::Oversized { group, memory_bytes, is_busy } => write!(
+            Self::Oversized { group, is_busy: true, .. } => write!(
                 out,
-                "{group} is too large for a better balance, with {} MiB of memory{}. A shard cannot be split, so give its \
-                 nodes more {}, and add shards for new sales with `vestibule ctl groups`",
+                "{group} is too large for a better balance, because of its current or expected buyers. A shard cannot be \
+                 split: if its nodes cannot keep up, give them more cores"
+            ),
+            Self::Oversized { group, memory_bytes, is_busy: false } => write!(
+                out,
+                "{group} is too large for a better balance, with {} MiB of data. A shard cannot be split: if its nodes run \
+                 low on memory, give them more",
                 memory_bytes.div_ceil(1 << 20),
-                if *is_busy { " and many current or expected buyers" } else { "" },
-                if *is_busy { "cores and memory" } else { "memory" },
             ),
             Self::DecisiveZone { zone, groups } => write!(
                 out,

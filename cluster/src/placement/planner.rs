@@ -29,6 +29,8 @@ pub struct NodeFacts {
     pub is_disk_full: bool,
     /// Whether it has warned of its memory.
     pub is_low_on_memory: bool,
+    /// Whether it serves a large opening now, so that repairs prefer other nodes.
+    pub is_frozen: bool,
     /// The memory that it uses, with the replicas that are on their way to it, in bytes.
     pub memory_used: u64,
     /// Its memory limit in bytes, or 0 if that is unknown.
@@ -133,7 +135,8 @@ impl Planner {
     }
 
     /// The node that should get a replica of a group beside the voters that are `staying`, among those that pass
-    /// `is_eligible`. Prefers a zone with few voters, then a node with few rivals, then the lightest node.
+    /// `is_eligible`. Prefers a zone with few voters, then a node with free memory and no freeze, then one with few
+    /// rivals, then the lightest.
     pub fn substitute(
         &self,
         id: GroupId,
@@ -144,7 +147,8 @@ impl Planner {
         let fits = |node: &Node| group.memory < NEGLIGIBLE_BYTES || node.has_room(group.memory, REPAIR_FILL_PERCENT);
         let rank = |(id, node): &(&NodeId, &Node)| {
             let neighbours = self.zones.count_in_same_zone(**id, staying);
-            (neighbours, node.facts.is_low_on_memory, Self::rivals_on(group, node), node.fullness(group.weight), **id)
+            let NodeFacts { is_low_on_memory, is_frozen, .. } = node.facts;
+            (neighbours, is_low_on_memory, is_frozen, Self::rivals_on(group, node), node.fullness(group.weight), **id)
         };
         let others = self.nodes.iter().filter(|(id, _)| !staying.contains(id));
         let able = others.filter(|(_, node)| node.is_open() && fits(node) && is_eligible(&node.facts));

@@ -98,6 +98,14 @@ fn voter_without_replacement_stays() {
 }
 
 #[test]
+fn repair_avoids_a_frozen_node() {
+    let example = Example::new(&[0], 3, [1, 2, 4, 5]);
+    assert_eq!(example.clone().planner().repair()[&GroupId(1)], nodes([1, 2, 4]));
+    let frozen = example.with_nodes([4], |node| node.is_frozen = true);
+    assert_eq!(frozen.planner().repair()[&GroupId(1)], nodes([1, 2, 5]));
+}
+
+#[test]
 fn repair_does_not_exhaust_a_node() {
     let small = Example::new(&[50, 50, 0], 3, [1, 2, 4]).with_nodes([4], |node| node.memory_limit = 100 * MIB);
     assert_eq!(Vec::from_iter(small.planner().repair().into_keys()), [GroupId(1), GroupId(3)]);

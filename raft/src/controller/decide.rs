@@ -156,13 +156,16 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
     moved.retain(|id, _| healing::may_move(view, *id));
     if moved.is_empty() && changes.is_empty() {
         moved = healing::replace_dead_voters(view, MOVES_MAX);
+        moved.extend(healing::cancel_moves(view));
     }
     if moved.is_empty() && changes.is_empty() {
         moved = planner.spread();
-        let is_frozen = |id: &GroupId, voters: &BTreeSet<NodeId>| {
-            voters.union(&view.groups[id].desired_voters).any(|node| view.is_frozen(*node))
+        let must_wait = |id: &GroupId, voters: &BTreeSet<NodeId>| {
+            let before = &view.groups[id].desired_voters;
+            voters.union(before).any(|node| view.is_frozen(*node))
+                || voters.difference(before).any(|node| view.is_unhealthy(*node))
         };
-        moved.retain(|id, voters| !view.is_planned(*id) && healing::may_move(view, *id) && !is_frozen(id, voters));
+        moved.retain(|id, voters| !view.is_planned(*id) && healing::may_move(view, *id) && !must_wait(id, voters));
     }
     changes.extend(moved);
     for (id, group) in &view.groups {

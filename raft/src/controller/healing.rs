@@ -1,4 +1,4 @@
-//! Rebuilds the replicas of dead nodes, and frees planned groups that have lost their quorum.
+//! Rebuilds the replicas of dead nodes, cancels moves to failing nodes, and frees planned groups that have lost their quorum.
 
 use super::view::{ObservedGroup, View};
 use crate::types::NodeId;
@@ -36,6 +36,27 @@ pub(super) fn replace_dead_voters(view: &View, moves_max: usize) -> Voters {
         }
     }
     changes
+}
+
+/// Cancels the moves whose new voter is silent or unhealthy, if the group is as well off where it is. Such a move might
+/// never end, and would keep others from starting.
+pub(super) fn cancel_moves(view: &View) -> Voters {
+    let active = view.active();
+    let is_failing = |node: &NodeId| {
+        view.nodes.get(node).is_some_and(|it| if it.is_reachable { !it.is_healthy } else { !it.is_heard })
+    };
+    let cancel = |(id, group): (&GroupId, &ObservedGroup)| {
+        let led = group.leader_view.as_ref()?;
+        let is_well =
+            |node: &NodeId| active.contains(node) && !view.is_unhealthy(*node) && group.hosts.get(node) == Some(&true);
+        let may_stay = led.is_committed
+            && !led.is_joint
+            && !view.is_planned(*id)
+            && led.voters.len() == group.desired_voters.len()
+            && led.voters.iter().all(is_well);
+        (may_stay && group.desired_voters.difference(&led.voters).any(is_failing)).then(|| (*id, led.voters.clone()))
+    };
+    view.groups.iter().filter_map(cancel).collect()
 }
 
 /// The voters of a leaderless planned group that can never give it a quorum, because too many are dead or removed.

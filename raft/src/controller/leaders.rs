@@ -79,6 +79,10 @@ pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
             } else {
                 Gain::IneligibleLeader(std::cmp::Reverse(burdens[&to]))
             };
+            // A new controller starts without history, which an even count is not worth.
+            if id == GroupId::DIRECTORY && matches!(gain, Gain::GroupCount(_)) {
+                return None;
+            }
             // Separating two large sales before they open is what a freeze is for.
             let is_preparation = matches!(gain, Gain::Rivals(_)) && !view.openings.is_in_rush(id);
             let is_frozen = (view.is_frozen(from) || view.is_frozen(to)) && !is_preparation && !view.is_unhealthy(from);

@@ -114,16 +114,23 @@ impl Openings {
             // The rounds of a tour take turns.
             let is_same_sale =
                 |id: ShowtimeId| id == own.showtime || id.tour().is_some_and(|tour| own.showtime.tour() == Some(tour));
-            let mut others = BTreeSet::new();
-            for other in during.filter(|other| !is_same_sale(other.showtime)) {
-                if other.group() == own.group() {
-                    return Some(v1::ClashCause::SameGroup);
-                }
-                others.insert(other.group());
+            let others: Vec<&&Opening> = during.filter(|other| !is_same_sale(other.showtime)).collect();
+            if others.iter().any(|other| other.group() == own.group()) {
+                return Some(v1::ClashCause::SameGroup);
             }
             // Before the horizon, the controller has not tried to separate the leaders yet.
-            let shares_leader = own.is_near(now) && others.iter().any(|other| leader(*other) == leader(own.group()));
-            (shares_leader || others.len() >= node_count).then_some(v1::ClashCause::SameLeader)
+            let shares_leader = own.is_near(now) && others.iter().any(|it| leader(it.group()) == leader(own.group()));
+            // An earlier and a later opening may be more than a rush apart, and can then have one leader.
+            let groups = |is_on_side: fn(&Timestamp, &Timestamp) -> bool| {
+                others
+                    .iter()
+                    .filter(|it| is_on_side(&it.at, &own.at))
+                    .map(|it| it.group())
+                    .collect::<BTreeSet<_>>()
+                    .len()
+            };
+            let lacks_nodes = groups(Timestamp::le).max(groups(Timestamp::ge)) >= node_count;
+            (shares_leader || lacks_nodes).then_some(v1::ClashCause::SameLeader)
         };
         let clash =
             |own: &&Opening| Some(v1::Clash { showtime: own.showtime.0, at: own.at.0, cause: cause(own)?.into() });

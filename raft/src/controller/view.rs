@@ -232,7 +232,8 @@ impl View {
 
     /// A model of the cluster for planning placements.
     pub(crate) fn planner(&self) -> Planner {
-        let facts = |node: &ObservedNode| NodeFacts {
+        let facts = |id: NodeId, node: &ObservedNode| NodeFacts {
+            is_frozen: self.is_frozen(id),
             is_reachable: node.is_reachable,
             is_disk_full: node.is_disk_full,
             is_low_on_memory: node.is_low_on_memory,
@@ -240,7 +241,7 @@ impl View {
             memory_limit: node.memory_limit,
         };
         let mut nodes: BTreeMap<NodeId, NodeFacts> =
-            self.active().into_iter().map(|id| (id, facts(&self.nodes[&id]))).collect();
+            self.active().into_iter().map(|id| (id, facts(id, &self.nodes[&id]))).collect();
         let mut groups = BTreeMap::new();
         for (id, group) in &self.groups {
             let arriving = group.leader_view.iter().flat_map(|led| group.desired_voters.difference(&led.voters));

@@ -92,7 +92,9 @@ fn cluster() -> Cluster {
         may_go: false,
         figures: Some(NodeStatsView {
             leads: 3,
-            share_percent: Some(92 + 4 * id),
+            share_percent: Some(92 + 7 * id),
+            is_overloaded: id > 2,
+            memory_percent: Some(30 + 3 * id),
             disk: Some(DiskRoom { percent: 31 + id, free: 138 - id }),
             clock: id as i64 - 2,
             version: "1.4.0".to_owned(),

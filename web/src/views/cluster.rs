@@ -141,6 +141,10 @@ pub struct NodeStatsView {
     pub leads: u64,
     /// The node's data, load and expected buyers, as a percentage of its fair share. `None` unless it is active.
     pub share_percent: Option<u64>,
+    /// Whether that is more than balancing aims for.
+    pub is_overloaded: bool,
+    /// The memory in use, as a percentage of the node's limit.
+    pub memory_percent: Option<u64>,
     /// Disk usage, if known.
     pub disk: Option<DiskRoom>,
     /// Clock skew relative to most other nodes, in milliseconds. Positive if ahead.

@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBody};
 use vestibule_api::words;
 use vestibule_cluster::admin::{HealthIssue as Fault, Overview};
+use vestibule_cluster::placement::OVERLOAD_PERCENT;
 use vestibule_cluster::tls::CertificateStatus;
 use vestibule_engine::{GroupId, Timestamp};
 use vestibule_proto::v1::Freeze;
@@ -265,9 +266,13 @@ fn node(node: &NodeBody, groups: &[GroupBody], overview: &Overview, running: &BT
         Some(report) if report.disk_full || report.clock_is_wild || report.memory_short => NodeState::Unwell,
         Some(_) => NodeState::Well,
     };
+    let status = overview.answers().find(|it| it.node == node.id);
     let figures = node.report.as_ref().map(|report| NodeStatsView {
         leads: report.leads as u64,
         share_percent: report.share_percent,
+        is_overloaded: report.share_percent.is_some_and(|percent| percent > OVERLOAD_PERCENT),
+        memory_percent: status
+            .and_then(|it| it.memory_used_bytes.saturating_mul(100).checked_div(it.memory_limit_bytes)),
         disk: disk_usage(report),
         clock: report.clock_ahead_ms,
         version: report.version.clone(),
@@ -279,7 +284,7 @@ fn node(node: &NodeBody, groups: &[GroupBody], overview: &Overview, running: &BT
         order: (!is_leaving).then_some(if is_draining { NodeAction::Activate } else { NodeAction::Drain }),
         may_go: !is_leaving && matches!(state, NodeState::Silent | NodeState::Drained),
         figures,
-        zone: overview.answers().find(|it| it.node == node.id && !it.zone.is_empty()).map(|it| it.zone.clone()),
+        zone: status.filter(|it| !it.zone.is_empty()).map(|it| it.zone.clone()),
         is_running: running.get(&node.id).copied(),
     }
 }
@@ -299,6 +304,7 @@ fn group(group: &GroupBody, nodes: &[NodeBody], overview: &Overview) -> ClusterG
             (true, _) => GroupPart::Follows,
         }
     };
-    let memory_mib = group.led.as_ref().map(|led| led.memory_bytes.div_ceil(1 << 20));
+    // The directory has no estimate.
+    let memory_mib = group.led.as_ref().map(|led| led.memory_bytes.div_ceil(1 << 20)).filter(|mib| *mib > 0);
     ClusterGroup { id: group.id, memory_mib, parts: nodes.iter().map(part).collect() }
 }

@@ -106,7 +106,7 @@ fn groups_that_wait_for_a_silent_node_do_not_block_others() {
         .learners = nodes([4, 5]);
     let moves = |view: &View| {
         let steps = steps(view).into_iter();
-        steps.filter(|step| !matches!(step, Step::Transfer { .. })).collect::<Vec<_>>()
+        steps.filter(|step| !matches!(step, Step::Transfer { .. } | Step::Place { .. })).collect::<Vec<_>>()
     };
     assert_eq!(moves(&view), [], "two groups wait for a node that catches up");
     view.nodes.get_mut(&4).expect("the node exists").is_reachable = false;
@@ -290,16 +290,16 @@ fn a_dead_node_that_leaves_is_replaced_and_removed() {
 fn leaders_are_balanced_across_healthy_nodes() {
     let groups = |leaders: &[NodeId]| leaders.iter().map(|leader| group(&[1, 2, 3], *leader, &[1, 2, 3])).collect();
     let transfer = |group, leader, to| Step::Transfer { group: GroupId(group), leader, to };
-    assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1]))), [transfer(0, 1, 2)]);
+    assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1]))), [transfer(1, 1, 2)]);
     assert_eq!(steps(&view(&THREE, groups(&[1, 2, 3]))), []);
     assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1, 2, 2, 3]))), [], "a difference of two is left alone");
-    assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1, 1, 2, 3]))), [transfer(0, 1, 2)]);
+    assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1, 1, 2, 3]))), [transfer(1, 1, 2)]);
     let mut wild = view(&THREE, groups(&[1, 2, 3]));
     wild.nodes.get_mut(&3).expect("the node exists").is_healthy = false;
     assert_eq!(steps(&wild), [transfer(2, 3, 1)]);
     let mut silent = view(&THREE, groups(&[1, 1, 1]));
     silent.nodes.get_mut(&2).expect("the node exists").is_reachable = false;
-    assert_eq!(steps(&silent), [transfer(0, 1, 3)]);
+    assert_eq!(steps(&silent), [transfer(1, 1, 3)]);
 }
 
 #[test]
@@ -325,8 +325,8 @@ fn full_disk_gets_no_new_replicas() {
         Decision { steps: vec![], obstacles: vec![waits(1), waits(2)], under_way: vec![] }
     );
 
-    // A group that was placed before the disk was full.
-    let mut late = view(&four, vec![directory, group(&[1, 2, 4], 2, &[1, 2, 3])]);
+    // A group that was placed before the disk was full, and that needs another voter.
+    let mut late = view(&four, vec![directory, group(&[1, 2, 4], 2, &[1, 2])]);
     fill(&mut late, 4);
     assert_eq!(decide(&late, true).obstacles, ["g1 waits for room on the disk of node 4"]);
     assert_eq!(decide(&late, true).steps, []);
@@ -390,7 +390,7 @@ fn a_node_that_cannot_remove_its_replica_blocks_nothing() {
         .insert(4);
     left.groups.get_mut(&GroupId(1)).expect("the group exists").hosts.insert(4, true);
     let drop = Step::Drop { group: GroupId(1), on: 4, seen: membership(5) };
-    let transfer = Step::Transfer { group: GroupId(0), leader: 1, to: 2 };
+    let transfer = Step::Transfer { group: GroupId(1), leader: 1, to: 2 };
     assert_eq!(steps(&left), [drop, transfer.clone()]);
     left.nodes.get_mut(&4).expect("the node exists").is_disk_full = true;
     assert_eq!(steps(&left), [transfer]);

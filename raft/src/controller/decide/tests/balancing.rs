@@ -111,6 +111,21 @@ fn unhealthy_node_gets_no_replica() {
 }
 
 #[test]
+fn move_to_a_failing_node_is_cancelled_unless_the_group_needs_it() {
+    let mut moving = stable(4, &[[1, 2, 3]]);
+    shard(&mut moving, 1).desired_voters = nodes([1, 2, 4]);
+    let is_cancelled = |change: fn(&mut BTreeMap<NodeId, ObservedNode>)| {
+        let mut view = moving.clone();
+        change(&mut view.nodes);
+        steps(&view).contains(&Step::Place { group: GroupId(1), voters: nodes([1, 2, 3]), expected: 1 })
+    };
+    assert!(!is_cancelled(|_| {}));
+    assert!(is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_healthy = false)));
+    assert!(is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_reachable = false)));
+    assert!(!is_cancelled(|nodes| nodes.range_mut(3..).for_each(|(_, node)| node.is_healthy = false)));
+}
+
+#[test]
 fn balancing_waits_for_stable_nodes_or_an_operator() {
     let mut liveness = Liveness::default();
     let start = Instant::now();
@@ -155,8 +170,11 @@ fn fluctuating_load_moves_nothing_and_lasting_load_does() {
         seconds.map(&mut round).sum()
     };
     assert!(run(&mut view, 0..1, |_, _| 100_000) > 0);
-    // Each shard swings by half, out of step with the others.
-    assert_eq!(run(&mut view, 1..1_000, |second, id| 50_000 + 100_000 * ((second / 7 + u64::from(id)) % 2)), 0);
+    assert_eq!(run(&mut view, 1..120, |_, _| 100_000), 0);
+    let swings = |second, id| 75_000 + 50_000 * ((second / 7 + u64::from(id)) % 2);
+    assert_eq!(run(&mut view, 120..800, swings), 0, "each shard swings by a quarter, out of step with the others");
+    let burst = |second, id| if id == 1 && second < 830 { 900_000 } else { 100_000 };
+    assert_eq!(run(&mut view, 800..1_000, burst), 0, "one shard is busy for half a minute");
     assert!(run(&mut view, 1_000..1_200, |_, id| if id == 1 { 900_000 } else { 100_000 }) > 0);
     assert_eq!(Vec::from_iter(report(&view, plan(&view).state).oversized.iter().map(|it| it.group)), [1]);
 }
