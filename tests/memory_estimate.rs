@@ -205,7 +205,8 @@ fn accounts(measured: &mut Measured) {
 
 #[test]
 fn estimate_is_within_30_percent_of_the_allocated_memory() {
-    let cases: [(&str, fn(&mut Measured)); 7] = [
+    type Fill = fn(&mut Measured);
+    let cases: [(&str, Fill); 7] = [
         ("codes", codes),
         ("seats", seats),
         ("showtimes", showtimes),
