@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 use vestibule_raft::seams::{Spawner, ThreadSpawner};
 
 const COLLECTION_INTERVAL: Duration = Duration::from_secs(1);
+/// An ordinary collection leaves some free pages behind. A forced one comes no sooner than mimalloc's own delay.
+const FORCED_COLLECTION_INTERVAL: Duration = Duration::from_secs(4);
 
 thread_local! {
     static COLLECTED_AT: Cell<Option<Instant>> = const { Cell::new(None) };
@@ -35,8 +37,8 @@ impl Spawner for CollectingSpawner {
             return ThreadSpawner.spawn_blocking_task(name, task);
         }
         let collecting = async move {
-            while tokio::time::timeout(COLLECTION_INTERVAL, &mut task).await.is_err() {
-                collect_if_due();
+            while tokio::time::timeout(FORCED_COLLECTION_INTERVAL, &mut task).await.is_err() {
+                mimalloc::collect(true);
             }
         };
         ThreadSpawner.spawn_blocking_task(name, Box::pin(collecting))

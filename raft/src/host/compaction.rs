@@ -1,9 +1,10 @@
-//! Memory compaction: compresses old data, and evicts expired replies and events from idle groups. For Raft log
-//! compaction, see `log_retention`.
+//! Memory compaction: compresses old data, and evicts expired replies, events and cached log entries from idle groups.
+//! For Raft log compaction, see `log_retention`.
 
 use crate::group::Groups;
 use crate::seams::Clock;
 use crate::state::{earlier, machine};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
@@ -22,9 +23,11 @@ const EVICTION_DELAY_MAX: Duration = Duration::from_secs(60 * 60);
 pub(crate) async fn run_memory_compaction(groups: Arc<Groups>, clock: Arc<dyn Clock>, compress_after: Duration) {
     // A proposal is skipped once its receiver is dropped, so each is kept until the next round.
     let mut ticks = Vec::new();
+    let mut positions = BTreeMap::new();
     loop {
         sleep(ROUND_PAUSE).await;
         ticks.clear();
+        let before = std::mem::take(&mut positions);
         for group in groups.all() {
             let now = clock.now();
             let state = Arc::clone(&group.state);
@@ -33,6 +36,11 @@ pub(crate) async fn run_memory_compaction(groups: Arc<Groups>, clock: Arc<dyn Cl
                 // retries.
                 ticks.push(group.propose(machine::tick(group.id)));
             }
+            let position = state.progress().next_index;
+            if before.get(&group.id) == Some(&position) {
+                group.log.evict_all();
+            }
+            positions.insert(group.id, position);
             drop(group);
             for _ in 0..STEPS_MAX {
                 if !state.compress_step(earlier(now, compress_after)) {

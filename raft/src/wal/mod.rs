@@ -375,6 +375,11 @@ impl WalGroup {
         lock(&self.log).last()
     }
 
+    /// Drops the entries that are on disk from memory. They are read from there if a follower still needs them.
+    pub(crate) fn evict_all(&self) {
+        lock(&self.log).evict(usize::MAX, u64::MAX);
+    }
+
     /// The purge point.
     pub fn purged(&self) -> Option<LogPosition> {
         lock(&self.log).purged

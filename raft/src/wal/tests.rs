@@ -673,6 +673,8 @@ async fn groups_share_memory_budget_and_keep_newest_entries() {
     assert!(bytes(&wal) <= small_config().resident_bytes_max, "{} bytes in memory", bytes(&wal));
     assert!(bytes(&wal) > small_config().resident_bytes_max / 2, "{} bytes in memory", bytes(&wal));
     assert_eq!(resident_len(&wal, 0), 0);
+    wal.group(GroupId(19)).evict_all();
+    assert_eq!([19, 20].map(|group| resident_len(&wal, group)), [0, 6]);
     wal.close().await;
 }
 
