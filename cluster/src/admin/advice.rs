@@ -227,7 +227,7 @@ mod tests {
         let freezes = vec![Freeze { group: 3, nodes: vec![1, 2, 3], until: 200_000 }];
         let overview = overview(&[""; 3], 8, Balance { oversized, freezes, ..Balance::default() });
         let advice = overview.advice()[0].to_string();
-        assert!(advice.starts_with("g2 is too large for a better balance, with 400 MiB of memory. "), "{advice}");
+        assert!(advice.starts_with("g2 is too large for a better balance, with 400 MiB of data. "), "{advice}");
         let freeze = &overview.freeze_notices()[0];
         assert!(
             freeze.contains("[1, 2, 3] are frozen for 4 min more") && freeze.contains("--ignore-freeze"),

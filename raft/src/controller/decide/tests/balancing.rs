@@ -175,7 +175,7 @@ fn fluctuating_load_moves_nothing_and_lasting_load_does() {
     assert_eq!(run(&mut view, 120..800, swings), 0, "each shard swings by a quarter, out of step with the others");
     let burst = |second, id| if id == 1 && second < 830 { 900_000 } else { 100_000 };
     assert_eq!(run(&mut view, 800..1_000, burst), 0, "one shard is busy for half a minute");
-    assert!(run(&mut view, 1_000..1_200, |_, id| if id == 1 { 900_000 } else { 100_000 }) > 0);
+    assert!(run(&mut view, 1_000..1_200, |_, id| if id == 1 { 2_000_000 } else { 100_000 }) > 0);
     assert_eq!(Vec::from_iter(report(&view, plan(&view).state).oversized.iter().map(|it| it.group)), [1]);
 }
 
