@@ -59,7 +59,8 @@ fn run_to_end(cli: Cli) -> anyhow::Result<ExitCode> {
     let done = runtime.block_on(async {
         let tracing = cli.command.as_ref().and_then(traces::Tracing::of);
         let flush = tracing.map(|tracing| tracing.start().map_err(exit_code::invalid_config)).transpose()?;
-        let done = run(cli).await;
+        // A node reads its log on this thread.
+        let done = allocator::collecting(Box::pin(run(cli))).await;
         OptionFuture::from(flush).await;
         done
     });

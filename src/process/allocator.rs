@@ -6,12 +6,11 @@
 
 use futures::future::BoxFuture;
 use std::cell::Cell;
+use std::pin::pin;
 use std::time::{Duration, Instant};
 use vestibule_raft::seams::{Spawner, ThreadSpawner};
 
 const COLLECTION_INTERVAL: Duration = Duration::from_secs(1);
-/// An ordinary collection leaves some free pages behind. A forced one comes no sooner than mimalloc's own delay.
-const FORCED_COLLECTION_INTERVAL: Duration = Duration::from_secs(4);
 
 thread_local! {
     static COLLECTED_AT: Cell<Option<Instant>> = const { Cell::new(None) };
@@ -27,20 +26,26 @@ pub(crate) fn collect_if_due() {
     }
 }
 
+/// Runs the only task of a thread, and collects on that thread while the task waits.
+pub(crate) async fn collecting<T>(task: impl Future<Output = T>) -> T {
+    let mut task = pin!(task);
+    loop {
+        match tokio::time::timeout(COLLECTION_INTERVAL, &mut task).await {
+            Ok(output) => return output,
+            Err(_) => collect_if_due(),
+        }
+    }
+}
+
 /// A [`ThreadSpawner`] whose checkpointer thread collects regularly. That thread loads every replica, and no commit
 /// waits for it.
 pub(crate) struct CollectingSpawner;
 
 impl Spawner for CollectingSpawner {
-    fn spawn_blocking_task(&self, name: &str, mut task: BoxFuture<'static, ()>) -> std::io::Result<()> {
+    fn spawn_blocking_task(&self, name: &str, task: BoxFuture<'static, ()>) -> std::io::Result<()> {
         if name != "checkpointer" {
             return ThreadSpawner.spawn_blocking_task(name, task);
         }
-        let collecting = async move {
-            while tokio::time::timeout(FORCED_COLLECTION_INTERVAL, &mut task).await.is_err() {
-                mimalloc::collect(true);
-            }
-        };
-        ThreadSpawner.spawn_blocking_task(name, Box::pin(collecting))
+        ThreadSpawner.spawn_blocking_task(name, Box::pin(collecting(task)))
     }
 }
