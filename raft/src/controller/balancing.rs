@@ -56,16 +56,19 @@ pub(super) fn plan(view: &View) -> Balancing {
     Balancing { steps: moves.iter().map(|it| place(it.group)).collect(), state }
 }
 
-/// Every node has a replica of the directory anyway, and a planned group must keep its first placement. A move
-/// to or from an unhealthy node might never end.
+/// Every node has a replica of the directory anyway, and a planned group must keep its first placement.
 fn never_moved(view: &View) -> Pinned {
     let groups = view.groups.keys().copied().filter(|id| *id == GroupId::DIRECTORY || view.is_planned(*id));
     Pinned { groups: groups.collect(), nodes: left_out(view).collect() }
 }
 
-/// The active nodes that balancing leaves alone.
+/// The active nodes that balancing leaves alone, because a move to an unhealthy node might never end. One that has more
+/// than its share still gives replicas away, since overload may be what ails it.
 pub(super) fn left_out(view: &View) -> impl Iterator<Item = NodeId> {
-    view.active().into_iter().filter(|node| view.is_unhealthy(*node))
+    let shares = view.planner().shares();
+    let may_give =
+        move |node: NodeId| !view.is_disk_full(node) && shares.iter().any(|it| it.node == node && it.weight > it.share);
+    view.active().into_iter().filter(move |node| view.is_unhealthy(*node) && !may_give(*node))
 }
 
 /// Whether a group's last move is complete, and each of its voters has a replica that could stand in for another.

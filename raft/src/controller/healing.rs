@@ -38,13 +38,12 @@ pub(super) fn replace_dead_voters(view: &View, moves_max: usize) -> Voters {
     changes
 }
 
-/// Cancels the moves whose new voter is silent or unhealthy, if the group is as well off where it is. Such a move might
-/// never end, and would keep others from starting.
+/// Cancels the moves whose new voter is silent or has a full disk, if the group is as well off where it is. Such a move
+/// might never end, and would keep others from starting. A slow node is no reason: receiving a replica can slow it.
 pub(super) fn cancel_moves(view: &View) -> Voters {
     let active = view.active();
-    let is_failing = |node: &NodeId| {
-        view.nodes.get(node).is_some_and(|it| if it.is_reachable { !it.is_healthy } else { !it.is_heard })
-    };
+    let is_failing =
+        |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.is_disk_full || !(it.is_reachable || it.is_heard));
     let cancel = |(id, group): (&GroupId, &ObservedGroup)| {
         let led = group.leader_view.as_ref()?;
         let is_well =

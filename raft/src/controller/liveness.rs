@@ -7,15 +7,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
 
+/// A new controller waits only for this part of the delay.
+const TAKEOVER_DIVISOR: u32 = 5;
+
 #[derive(Debug, Default)]
 pub(super) struct Liveness {
     /// Since when neither the controller nor any leader has heard from each node.
     silent_since: BTreeMap<NodeId, Instant>,
     /// When each node last counted as dead or was silent afterwards, until it may have replicas again.
     replaced: BTreeMap<NodeId, Instant>,
-    /// The active nodes that are not silent, and since when they have been the same.
+    /// The active nodes that are not silent, and when they will have been the same for long enough.
     present: BTreeSet<NodeId>,
-    stable_since: Option<Instant>,
+    balancing_due: Option<Instant>,
     /// Whether an operator has asked for balancing, and it has not finished yet.
     is_requested: bool,
 }
@@ -44,11 +47,15 @@ impl Liveness {
     pub(super) fn mark_stable(&mut self, view: &mut View, now: Instant, delay: Duration) {
         let mut present = view.active();
         present.retain(|node| view.is_reachable(*node) || view.nodes[node].is_heard);
-        if present != self.present {
-            self.present = present;
-            self.stable_since = None;
-        }
-        view.may_balance = now.duration_since(*self.stable_since.get_or_insert(now)) >= delay || self.is_requested;
+        let due = match self.balancing_due {
+            Some(due) if present == self.present => due,
+            Some(_) => now + delay,
+            // Overload makes the directory change its leader, and balancing must then carry on.
+            None => now + delay / TAKEOVER_DIVISOR,
+        };
+        self.present = present;
+        self.balancing_due = Some(due);
+        view.may_balance = now >= due || self.is_requested;
     }
 
     /// Makes balancing start at once, and include the nodes that have only just returned.

@@ -111,6 +111,25 @@ fn unhealthy_node_gets_no_replica() {
 }
 
 #[test]
+fn overloaded_nodes_give_replicas_away_although_they_are_slow() {
+    let mut grown = stable(4, &[[1, 2, 3]; 4]);
+    grown.nodes.range_mut(..4).for_each(|(_, node)| node.is_healthy = false);
+    assert_eq!(planned(&grown).0.len(), 2);
+}
+
+#[test]
+fn new_controller_resumes_balancing_soon() {
+    let mut liveness = Liveness::default();
+    let start = Instant::now();
+    let may_balance = [0, 3].map(|seconds| {
+        let mut view = cluster(4, &[[1, 2, 3]]);
+        liveness.mark_stable(&mut view, start + Duration::from_secs(seconds), Duration::from_secs(15));
+        view.may_balance
+    });
+    assert_eq!(may_balance, [false, true]);
+}
+
+#[test]
 fn move_to_a_failing_node_is_cancelled_unless_the_group_needs_it() {
     let mut moving = stable(4, &[[1, 2, 3]]);
     shard(&mut moving, 1).desired_voters = nodes([1, 2, 4]);
@@ -120,9 +139,10 @@ fn move_to_a_failing_node_is_cancelled_unless_the_group_needs_it() {
         steps(&view).contains(&Step::Place { group: GroupId(1), voters: nodes([1, 2, 3]), expected: 1 })
     };
     assert!(!is_cancelled(|_| {}));
-    assert!(is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_healthy = false)));
+    assert!(!is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_healthy = false)), "it is only slow");
+    assert!(is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_disk_full = true)));
     assert!(is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_reachable = false)));
-    assert!(!is_cancelled(|nodes| nodes.range_mut(3..).for_each(|(_, node)| node.is_healthy = false)));
+    assert!(!is_cancelled(|nodes| nodes.range_mut(3..).for_each(|(_, node)| node.is_reachable = false)));
 }
 
 #[test]
