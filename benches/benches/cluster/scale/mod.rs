@@ -33,22 +33,22 @@ const STAGES: [Stage; 3] =
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
     /// The processor time of each node, in percent of a core.
-    #[arg(long, default_value_t = 10, value_parser = value_parser!(u32).range(1..))]
+    #[arg(long, default_value_t = 14, value_parser = value_parser!(u32).range(1..))]
     cap_percent: u32,
     /// The interval at which nodes get new processor time, in milliseconds. Long pauses cause elections.
     #[arg(long, default_value_t = 20, value_parser = value_parser!(u64).range(5..=100))]
     period_ms: u64,
-    /// Number of sales, each in its own shard.
-    #[arg(long, default_value_t = 36, value_parser = value_parser!(u32).range(1..=1_024))]
+    /// Number of sales, each in its own shard. With many more, the capped nodes miss heartbeats and hold elections.
+    #[arg(long, default_value_t = 12, value_parser = value_parser!(u32).range(1..=1_024))]
     sales: u32,
     /// Requests in flight, for all sales together.
-    #[arg(long, default_value_t = 2_304, value_parser = value_parser!(u32).range(1..=20_000))]
+    #[arg(long, default_value_t = 768, value_parser = value_parser!(u32).range(1..=20_000))]
     in_flight: u32,
     /// Measurement time for each cluster size, in seconds.
-    #[arg(long, default_value_t = 20, value_parser = value_parser!(u64).range(1..))]
+    #[arg(long, default_value_t = 15, value_parser = value_parser!(u64).range(1..))]
     seconds: u64,
     /// The longest wait for a balance, in seconds. The size is then measured anyway, and the run fails.
-    #[arg(long, default_value_t = 150)]
+    #[arg(long, default_value_t = 160)]
     settle_seconds: u64,
 }
 
