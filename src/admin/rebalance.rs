@@ -218,7 +218,7 @@ pub(crate) fn balance_json(overview: &Overview) -> Option<Value> {
     let state = match balance.state() {
         BalanceState::Settled => "settled",
         BalanceState::Moving => "moving",
-        BalanceState::Waiting => "waiting",
+        BalanceState::Waiting | BalanceState::Unspecified => "waiting",
         BalanceState::Frozen => "frozen",
     };
     let share = |(node, percent)| json!({ "node": node, "sharePercent": percent });
@@ -243,6 +243,7 @@ mod tests {
         let balance = Balance {
             nodes: [(1, 150), (2, 50)].map(|(node, weight)| NodeShare { node, weight, share: 100 }).into(),
             oversized: vec![GroupWeight { group: 1, weight: 150, memory_bytes: 150 }],
+            state: BalanceState::Settled.into(),
             ..Balance::default()
         };
         let groups = vec![group(0), group(1)];

@@ -155,6 +155,7 @@ impl Overview {
     /// Says that the cluster is being balanced, or will be.
     pub fn balancing_notice(&self) -> Option<&'static str> {
         match self.balance()?.state() {
+            BalanceState::Unspecified => None,
             BalanceState::Settled if self.routine_moves().is_empty() => None,
             BalanceState::Settled | BalanceState::Moving => {
                 Some("replicas are moving to balance the nodes: `vestibule ctl rebalance` shows the progress")
@@ -208,8 +209,12 @@ mod tests {
         (1..=count).map(|node| NodeShare { node, weight: if node > 3 { 0 } else { 40 }, share: 30 }).collect()
     }
 
+    fn settled() -> Balance {
+        Balance { state: BalanceState::Settled.into(), ..Balance::default() }
+    }
+
     fn advice(zones: &[&str], groups: u32) -> Vec<Advice> {
-        overview(zones, groups, Balance { nodes: shares(zones.len() as u64), ..Balance::default() }).advice()
+        overview(zones, groups, Balance { nodes: shares(zones.len() as u64), ..settled() }).advice()
     }
 
     #[test]
@@ -225,7 +230,7 @@ mod tests {
     fn oversized_shard_and_freeze_are_named_with_what_helps() {
         let oversized = vec![GroupWeight { group: 2, weight: 500 << 20, memory_bytes: 400 << 20 }];
         let freezes = vec![Freeze { group: 3, nodes: vec![1, 2, 3], until: 200_000 }];
-        let overview = overview(&[""; 3], 8, Balance { oversized, freezes, ..Balance::default() });
+        let overview = overview(&[""; 3], 8, Balance { oversized, freezes, ..settled() });
         let advice = overview.advice()[0].to_string();
         assert!(advice.starts_with("g2 is too large for a better balance, with 400 MiB of data. "), "{advice}");
         let freeze = &overview.freeze_notices()[0];

@@ -79,7 +79,7 @@ fn balance_body(balance: &v1::Balance) -> ClusterBalanceBody {
         state: match balance.state() {
             v1::BalanceState::Settled => BalanceState::Settled,
             v1::BalanceState::Moving => BalanceState::Moving,
-            v1::BalanceState::Waiting => BalanceState::Waiting,
+            v1::BalanceState::Waiting | v1::BalanceState::Unspecified => BalanceState::Waiting,
             v1::BalanceState::Frozen => BalanceState::Frozen,
         },
         oversized_groups: balance.oversized.iter().map(|it| it.group).collect(),

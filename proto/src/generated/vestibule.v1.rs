@@ -1776,13 +1776,14 @@ pub struct Follower {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
 pub enum BalanceState {
+    Unspecified = 0,
     /// No permitted move would improve the balance.
-    Settled = 0,
-    Moving = 1,
+    Settled = 1,
+    Moving = 2,
     /// Moves are due once the nodes have been stable for a while, or on an operator's request.
-    Waiting = 2,
+    Waiting = 3,
     /// Moves are due once a freeze ends.
-    Frozen = 3,
+    Frozen = 4,
 }
 impl BalanceState {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1791,6 +1792,7 @@ impl BalanceState {
     /// (if the ProtoBuf definition does not change) and safe for programmatic use.
     pub fn as_str_name(&self) -> &'static str {
         match self {
+            Self::Unspecified => "BALANCE_STATE_UNSPECIFIED",
             Self::Settled => "BALANCE_STATE_SETTLED",
             Self::Moving => "BALANCE_STATE_MOVING",
             Self::Waiting => "BALANCE_STATE_WAITING",
@@ -1800,6 +1802,7 @@ impl BalanceState {
     /// Creates an enum from field names used in the ProtoBuf definition.
     pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
         match value {
+            "BALANCE_STATE_UNSPECIFIED" => Some(Self::Unspecified),
             "BALANCE_STATE_SETTLED" => Some(Self::Settled),
             "BALANCE_STATE_MOVING" => Some(Self::Moving),
             "BALANCE_STATE_WAITING" => Some(Self::Waiting),
@@ -1811,10 +1814,11 @@ impl BalanceState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
 pub enum ClashCause {
+    Unspecified = 0,
     /// Both are in one group.
-    SameGroup = 0,
+    SameGroup = 1,
     /// Their groups have one leader, or will have, because there are too few nodes.
-    SameLeader = 1,
+    SameLeader = 2,
 }
 impl ClashCause {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1823,6 +1827,7 @@ impl ClashCause {
     /// (if the ProtoBuf definition does not change) and safe for programmatic use.
     pub fn as_str_name(&self) -> &'static str {
         match self {
+            Self::Unspecified => "CLASH_CAUSE_UNSPECIFIED",
             Self::SameGroup => "CLASH_CAUSE_SAME_GROUP",
             Self::SameLeader => "CLASH_CAUSE_SAME_LEADER",
         }
@@ -1830,6 +1835,7 @@ impl ClashCause {
     /// Creates an enum from field names used in the ProtoBuf definition.
     pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
         match value {
+            "CLASH_CAUSE_UNSPECIFIED" => Some(Self::Unspecified),
             "CLASH_CAUSE_SAME_GROUP" => Some(Self::SameGroup),
             "CLASH_CAUSE_SAME_LEADER" => Some(Self::SameLeader),
             _ => None,

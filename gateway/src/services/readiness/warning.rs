@@ -123,7 +123,7 @@ impl Risk {
             Self::OpeningClash { cause: ClashCause::SameGroup } => {
                 "another large sale opens within an hour in the same shard: add a shard for dedicated capacity, or have the organiser move the opening".to_owned()
             }
-            Self::OpeningClash { cause: ClashCause::SameLeader } => {
+            Self::OpeningClash { cause: ClashCause::SameLeader | ClashCause::Unspecified } => {
                 "another large sale opens within an hour on the same node: add a node, or have the organiser move the opening".to_owned()
             }
             Self::AbovePaymentLimit { rate, max } => {

@@ -16,6 +16,7 @@ use vestibule_engine::{
     RaiseLevel, Reply, RequestId, Row, Sequence, SetGroups, SettingsView, Shard, ShardCommand, ShowtimeId,
     StateMachine, Timestamp, begin_history, codec,
 };
+use vestibule_proto::v1::{Balance, BalanceState};
 
 /// A failure to inject into a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -72,7 +73,7 @@ pub struct LocalCluster {
     /// Nodes that do not answer.
     pub unreachable_nodes: Mutex<BTreeSet<u64>>,
     /// What the directory's leader reports. `None` stands for a controller that has not finished a round.
-    pub balance: Mutex<Option<vestibule_proto::v1::Balance>>,
+    pub balance: Mutex<Option<Balance>>,
     /// Unreachable groups. Each request to one waits for its full timeout.
     pub unreachable_groups: Mutex<BTreeSet<GroupId>>,
     /// The number of requests to unreachable groups.
@@ -140,7 +141,7 @@ impl LocalCluster {
             latency: Mutex::default(),
             query_latency: Mutex::default(),
             unreachable_nodes: Mutex::default(),
-            balance: Mutex::new(Some(vestibule_proto::v1::Balance::default())),
+            balance: Mutex::new(Some(Balance { state: BalanceState::Settled.into(), ..Balance::default() })),
             unreachable_groups: Mutex::default(),
             unanswered_requests: AtomicU64::new(0),
             reach: Mutex::default(),
