@@ -18,6 +18,7 @@ mod counter;
 mod deadlines;
 mod dispatch;
 mod documents;
+mod exclusions;
 mod holds;
 pub(crate) mod identity;
 mod inventory;
@@ -44,6 +45,7 @@ mod rehearsal;
 mod relays;
 mod reports;
 mod restore;
+mod review;
 mod rooms;
 mod rows;
 mod sales;
@@ -52,6 +54,7 @@ mod shops;
 mod showtime;
 mod showtime_store;
 mod supply;
+mod support;
 mod tax;
 mod tours;
 mod waitlist;
@@ -126,6 +129,9 @@ pub struct Shard {
     receipts: tax::Receipts,
     purges: purge::Purges,
     tours: tours::Tours,
+    review: review::Review,
+    exclusions: exclusions::Exclusions,
+    place_history: support::PlaceHistory,
     shops: shops::ShopRecords,
     changes: shops::order_changes::ChangeTracker,
     attributes: StoredMap<ShowtimeId, attributes::ShowtimeAttributes>,
@@ -191,6 +197,9 @@ impl Shard {
             receipts: tax::Receipts::default(),
             purges: purge::Purges::default(),
             tours: tours::Tours::default(),
+            review: review::Review::default(),
+            exclusions: exclusions::Exclusions::default(),
+            place_history: support::PlaceHistory::default(),
             shops: shops::ShopRecords::default(),
             changes: shops::order_changes::ChangeTracker::default(),
             attributes: StoredMap::default(),
@@ -340,6 +349,8 @@ impl Shard {
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
                 Due::CodeRelease(showtime) => self.release_next_codes(showtime, &mut events),
+                Due::Exclusion(tour, number) => self.run_exclusion_step(tour, number, &mut events),
+                Due::SignalExpiry(round) => self.expire_signals(round),
             }
             self.make_offers(&mut events);
             self.reschedule_admission(&events);

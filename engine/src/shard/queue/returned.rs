@@ -1,8 +1,9 @@
 //! Buyers who return after missing their call. They keep their queue positions and are called first.
 
 use super::{Queue, TicketStanding};
+use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
-use crate::{TicketNumber, Timestamp};
+use crate::{TicketNumber, Timestamp, UserId};
 use std::collections::BTreeMap;
 
 /// The tickets that returned after a missed call.
@@ -12,6 +13,8 @@ pub(super) struct Returned {
     pub(super) tickets: Table<Option<Timestamp>>,
     /// The total number of returns.
     pub(super) count: u64,
+    /// The ticket that counts for each owner who got an earlier one back, instead of their latest.
+    pub(super) preferred: StoredMap<UserId, TicketNumber>,
     /// Tickets waiting to be called again, by position. Derived.
     waiting: BTreeMap<u64, TicketNumber>,
 }

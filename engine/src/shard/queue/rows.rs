@@ -22,6 +22,7 @@ pub(crate) const TABLES: Schema<Queue> = Schema(&[
     table!(0x24, dirty: attendance_dirty, value: Queue::attendance_row, load: Queue::load_attendance),
     table!(0x25, presence.last_seen),
     table!(0x26, returned.tickets),
+    table!(0xeb, returned.preferred),
 ]);
 
 /// Pages of queue tickets, which outlive their showtime during a purge.
