@@ -330,7 +330,8 @@ impl Shard {
                 Due::Order(_) | Due::Hold(_) if self.extend_while_frozen(due, &mut events) => {}
                 Due::Order(order) => self.expire_due_order(order, &mut events),
                 Due::Hold(hold) => self.expire_hold(hold, &mut events),
-                Due::Session(id, _) | Due::Claims(id, _) if self.extend_unusable_turn(id, due, &mut events) => {}
+                Due::Session(id, _) | Due::Claims(id, _) | Due::RecallClaim(id, _)
+                    if self.extend_unusable_turn(id, due, &mut events) => {}
                 Due::Session(showtime, ticket) => self.expire_session(showtime, ticket, &mut events),
                 Due::Claims(showtime, segment) => self.expire_claims(showtime, segment, &mut events),
                 Due::RecallClaim(showtime, ticket) => self.expire_recall(showtime, ticket, &mut events),
@@ -507,6 +508,7 @@ impl StateMachine for Shard {
         // original reply.
         let has_ticket = match &args.command {
             ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
+            ShardCommand::JoinRound(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
             ShardCommand::Identity(args) => match **args {
                 crate::IdentityCommand::Qualify { showtime, user, .. } => {
                     self.showtime(showtime).ok()?.queue.ticket_of(user).is_some()

@@ -279,6 +279,8 @@ impl Shard {
         self.audit_holds().and_then(|()| self.audit_attributes()).map_err(corrupt_state)?;
         self.audit_passes().and_then(|()| self.audit_waitlist_records()).map_err(corrupt_state)?;
         self.audit_pricing().and_then(|()| self.audit_receipts()).map_err(corrupt_state)?;
+        self.audit_review().and_then(|()| self.audit_place_history()).map_err(corrupt_state)?;
+        self.audit_exclusions().map_err(corrupt_state)?;
         self.load_counter_index().map_err(corrupt_state)?;
         self.audit_waitlists().map_err(corrupt_state)
     }

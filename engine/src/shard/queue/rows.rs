@@ -121,7 +121,11 @@ impl Queue {
         self.check_calls()?;
         self.load_returned()?;
         self.load_presence()?;
-        if let Some(live) = earlier.into_iter().find(|number| !self.standing(*number).is_over()) {
+        self.check_preferred()?;
+        let replaced = self.returned.preferred.keys().filter_map(|&user| self.latest_ticket_of(user));
+        let counts = |number| self.owner(number).and_then(|user| self.ticket_of(user)) == Some(number);
+        if let Some(live) = earlier.into_iter().chain(replaced).find(|&it| !self.standing(it).is_over() && !counts(it))
+        {
             return Err(format!("the owner of ticket {live} has two"));
         }
         self.head_dirty = false;
