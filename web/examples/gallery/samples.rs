@@ -20,6 +20,8 @@ mod check_in;
 mod cluster;
 #[path = "counter.rs"]
 mod counter;
+#[path = "exclusion.rs"]
+mod exclusion;
 #[path = "identity.rs"]
 mod identity;
 #[path = "lists.rs"]
@@ -211,6 +213,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     tours::add_all(&mut samples);
     supply::add_all(&mut samples);
     ballots::add_all(&mut samples);
+    exclusion::add_all(&mut samples);
     readiness::add_all(&mut samples);
     samples
 }

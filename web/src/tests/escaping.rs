@@ -23,6 +23,11 @@ fn change_with_text(show: &mut Show, text: &str) {
     show.change.iter_mut().for_each(|change| text.clone_into(&mut change.reason));
 }
 
+fn exclusion_with_text(exclusion: &mut OwnExclusion, text: &str) {
+    text.clone_into(&mut exclusion.reason);
+    text.clone_into(&mut exclusion.contact);
+}
+
 fn passes_with_texts(rows: &mut [PassRow], text: &str) {
     for row in rows {
         row.sent_to
@@ -110,6 +115,7 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
             texts.for_each(|place| *place = other());
         }
         change_with_text(&mut order.show, text);
+        order.exclusion.iter_mut().for_each(|exclusion| exclusion_with_text(exclusion, text));
         order.directions.address.iter_mut().chain(&mut order.directions.access).for_each(|text| *text = other());
         order.email_form.rejected.iter_mut().for_each(|text| *text = other());
         passes_with_texts(&mut order.rows, text);
@@ -126,6 +132,10 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
     }
     if let Some(place) = sample.get_mut::<PlacePage>() {
         place.show.title = other();
+    }
+    if let Some(page) = sample.get_mut::<ExcludedPage>() {
+        page.show.title = other();
+        exclusion_with_text(&mut page.exclusion, text);
     }
     if let Some(page) = sample.get_mut::<CanceledPage>() {
         page.show.title = other();
