@@ -34,7 +34,7 @@ pub struct PlaceRecordBody {
 #[serde(rename_all = "camelCase")]
 pub struct ParticipantBody {
     pub user_id: UserId,
-    /// The account's confirmed address, or else that of their latest order.
+    /// The account's confirmed address, or else that of their latest order. `null` without the scope `orders`.
     pub email: Option<String>,
     pub places: Vec<PlaceRecordBody>,
     /// Oldest first.
