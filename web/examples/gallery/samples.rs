@@ -48,6 +48,8 @@ mod readiness;
 mod receipts;
 #[path = "reports.rs"]
 mod reports;
+#[path = "review.rs"]
+mod review;
 #[path = "room_exit.rs"]
 mod room_exit;
 #[path = "rooms.rs"]
@@ -215,6 +217,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     ballots::add_all(&mut samples);
     exclusion::add_all(&mut samples);
     readiness::add_all(&mut samples);
+    review::add_all(&mut samples);
     samples
 }
 
