@@ -1,0 +1,3 @@
+//! Review, exclusion and support in tours.
+
+mod signals;
