@@ -1,3 +1,6 @@
 //! Review, exclusion and support in tours.
 
+mod api;
+mod buyer_pages;
+mod fixture;
 mod signals;
