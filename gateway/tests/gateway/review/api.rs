@@ -232,7 +232,8 @@ async fn list_is_previewed_and_refunded_after_the_delay() {
     let touts = [join_from(&tour, TOUT).await, join_from(&tour, TOUT).await, join_from(&tour, TOUT).await];
     let order = buy(&tour, &touts[0], 0, "one@tout.example", "tok_ok").await;
     buy(&tour, &touts[1], 1, "two@tout.example", "tok_ok").await;
-    let people = [&order, " two@tout.example ", "", &touts[2].reference, &touts[0].reference, "nobody@example.org"];
+    let people: [&str; 6] =
+        [&order, " two@tout.example ", "", &touts[2].reference, &touts[0].reference, "nobody@example.org"];
 
     let previewed = preview(&tour, &json!({"people": people})).await;
     assert_eq!(lines(&json!([previewed]), &["/people", "/orders", "/tickets", "/cutoff"]), ["3 2 4 null"]);
