@@ -1,8 +1,8 @@
 //! What a tour's buyers see of its review: the notice, their reference, and an exclusion.
 
-use super::fixture::{CONTACT, REASON, before_the_draw, exclude, run_steps, switch_review_on};
+use super::fixture::{CONTACT, REASON, before_the_draw, exclude, reference_on, run_steps, switch_review_on};
 use crate::support::World;
-use crate::support::browser::{Browser, ORIGIN, Page};
+use crate::support::browser::{Browser, ORIGIN};
 use crate::support::notifications::assert_contains_all;
 use crate::support::shop::{HOUR, MINUTE, SECOND};
 use crate::support::tour::{CODE, IN_AN_HOUR, Tour};
@@ -16,12 +16,6 @@ const BARRED_DETAILS: &str = "You can’t take part in this sale with these deta
 
 fn path_of(id: &str) -> String {
     format!("/showtimes/{id}")
-}
-
-#[track_caller]
-fn reference_on(page: &Page) -> String {
-    let (_, rest) = page.html.split_once("Your reference:").unwrap_or_else(|| panic!("no reference: {}", page.html));
-    rest.split(['<', '>']).nth(2).unwrap().to_owned()
 }
 
 /// A new visitor who has joined the first round.

@@ -1,6 +1,7 @@
-//! What the tests of the API and of the buyer's pages share.
+//! What the tests of the API and of the pages share.
 
 use crate::support::World;
+use crate::support::browser::Page;
 use crate::support::shop::SECOND;
 use crate::support::tour::{IN_AN_HOUR, OPEN_NOW, Tour};
 use serde_json::{Value, json};
@@ -34,4 +35,17 @@ pub(super) async fn run_steps(world: &World) {
     for _ in 0..4 {
         world.advance(SECOND).await;
     }
+}
+
+/// The text between the first `from` on a page and the next `to`.
+#[track_caller]
+pub(super) fn between<'a>(page: &'a Page, from: &str, to: &str) -> &'a str {
+    let (_, rest) = page.html.split_once(from).unwrap_or_else(|| panic!("no {from}: {}", page.html));
+    rest.split(to).next().unwrap()
+}
+
+/// The reference that a buyer's page shows.
+#[track_caller]
+pub(super) fn reference_on(page: &Page) -> String {
+    between(page, "Your reference:", "</b>").rsplit('>').next().unwrap().to_owned()
 }

@@ -3,4 +3,6 @@
 mod api;
 mod buyer_pages;
 mod fixture;
+mod pages;
 mod signals;
+mod trial;
