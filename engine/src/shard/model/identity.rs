@@ -374,6 +374,12 @@ impl Model {
         self.show_mut(showtime).notifications.contacts.remove(&user);
         for round in self.tour_of(showtime).map(|tour| self.rounds(tour)).unwrap_or_default() {
             self.show_mut(round).notifications.contacts.remove(&user);
+        }
+        self.blank_signals_in_tour_of(showtime, user);
+    }
+
+    fn blank_signals_in_tour_of(&mut self, id: ShowtimeId, user: UserId) {
+        for round in self.tour_of(id).map(|tour| self.rounds(tour)).unwrap_or_default() {
             self.blank_signals(round, user);
         }
     }
@@ -407,14 +413,15 @@ impl Model {
         let mut contacts = 0;
         for id in theirs {
             let notifications = &mut self.show_mut(id).notifications;
-            let all = &mut notifications.contacts;
             let times = &notifications.contact_times;
-            let before = all.len();
-            all.retain(|user, contact| {
-                contact.email.as_deref().map(ExactAddress::of) != Some(address)
-                    || times.get(user).is_some_and(|at| *at > until)
+            let erased = notifications.contacts.extract_if(.., |user, contact| {
+                contact.email.as_deref().map(ExactAddress::of) == Some(address)
+                    && times.get(user).is_none_or(|at| *at <= until)
             });
-            contacts += before - all.len();
+            for user in Vec::from_iter(erased.map(|(user, _)| user)) {
+                self.blank_signals_in_tour_of(id, user);
+                contacts += 1;
+            }
         }
         Outcome::DeadLettersResolved { count: (found.len() + contacts) as u64 + recipients + entries, has_more }
     }
