@@ -7,6 +7,8 @@ mod cards;
 mod queries;
 mod scans;
 mod signals;
+#[cfg(test)]
+mod tests;
 
 pub(super) use scans::Scan;
 
