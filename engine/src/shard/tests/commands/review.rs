@@ -264,7 +264,7 @@ fn random_exclusion(dice: &mut SeededRng, model: &Model) -> NewExclusion {
     match dice.below(60) {
         0 => new.reason.clear(),
         1 => new.contact = text_of_len(201),
-        2 => new.refund_delay = REFUND_DELAY_MAX + Millis(1),
+        2 => new.refund_delay = Millis(REFUND_DELAY_MAX.0 + 1),
         _ => {}
     }
     new
