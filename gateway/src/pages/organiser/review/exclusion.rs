@@ -35,8 +35,11 @@ pub(crate) async fn show_page(
     } else {
         PersonPage { people: Vec::new(), next: None }
     };
-    let is_running =
-        matches!(exclusion.stage, ExclusionStage::Barring | ExclusionStage::Refunding | ExclusionStage::Undoing);
+    let is_running = match exclusion.stage {
+        ExclusionStage::Barring | ExclusionStage::Refunding | ExclusionStage::Undoing => true,
+        ExclusionStage::Waiting => exclusion.refund_at <= tour.app.ctx.clock.now(),
+        ExclusionStage::Finished | ExclusionStage::Undone => false,
+    };
     let view = ExclusionPage {
         tour: tour.header.clone(),
         exclusion: exclusion_row(&tour, exclusion),

@@ -181,7 +181,7 @@ fn explain_refusal(problem: Problem) -> Result<FieldErrors, Problem> {
         Some("contact") => (CONTACT, "text"),
         Some("people") => (PAGE, "exclude-people"),
         Some("group" | "cutoff") => (PAGE, "exclude-outdated"),
-        _ if problem.code() == Code::AtCapacity => (PAGE, "exclude-limit"),
+        _ if problem.code() == Code::LimitReached => (PAGE, "exclude-limit"),
         _ => return Err(problem),
     };
     Ok([(field.to_owned(), error)].into())
@@ -190,11 +190,20 @@ fn explain_refusal(problem: Problem) -> Result<FieldErrors, Problem> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::common::error::ServiceError;
+    use vestibule_engine::Refusal;
 
     #[test]
     fn list_is_split_at_line_ends_and_separators() {
         let entries: Vec<_> = split_list("\r\n 1-0042, 1-0043;\r\n\r\nann@example.org\tA-00001-7Q ").collect();
         assert_eq!(entries, [(2, "1-0042"), (2, "1-0043"), (4, "ann@example.org"), (4, "A-00001-7Q")]);
+    }
+
+    #[test]
+    fn limit_of_exclusions_is_explained() {
+        let refusal = Refusal::AtCapacity { what: "exclusions of the tour".to_owned() };
+        let errors = explain_refusal(ServiceError::from(refusal).into()).ok();
+        assert_eq!(errors, Some([(PAGE.to_owned(), "exclude-limit")].into()));
     }
 
     #[test]
