@@ -18,6 +18,7 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
     check_refunded_passes(before, events)?;
     check_targets(after, events)?;
     check_restored_places(before, after, events)?;
+    check_single_places(before, after, events)?;
     check_endings(before, after)
 }
 
@@ -127,6 +128,18 @@ fn check_restored_places(before: &Model, after: &Model, events: &[EventRecord]) 
         events.is_empty() || restored_turns(after) == restored_turns(before) + passed,
         "a restored turn is not recorded",
     )
+}
+
+/// A merge can leave a person with two places, so this checks those who got one back, and the ids that they had before.
+fn check_single_places(before: &Model, after: &Model, events: &[EventRecord]) -> Result<(), String> {
+    for record in events {
+        let (Some(round), Event::PlaceRestored { ticket, .. }) = (record.showtime, &record.event) else { continue };
+        let tickets = &after.shows[&round].tickets;
+        let ids = before.linked_users(tickets[ticket.0 as usize - 1].user);
+        let live = tickets.iter().filter(|it| it.is_live() && ids.contains(&it.user));
+        require(live.count() <= 1, "a person kept another place beside a restored one")?;
+    }
+    Ok(())
 }
 
 fn check_endings(before: &Model, after: &Model) -> Result<(), String> {
