@@ -286,6 +286,8 @@ pub struct TourStatus {
     pub dates: Vec<DateStatus>,
     /// Whether the tour collects [signals](crate::Signals) and cards, which buyers must be told before they join.
     pub has_review: bool,
+    /// The number of places that its exclusions have ended. When it changes, a cached place may have ended.
+    pub excluded_places: u32,
 }
 
 /// One round of a tour.

@@ -24,6 +24,11 @@ impl Shard {
         self.exclusions.of_tour(tour).map(|(_, exclusion)| exclusion.view.clone()).collect()
     }
 
+    /// The number of places that a tour's exclusions have ended, including those that were given back.
+    pub(in crate::shard) fn excluded_places(&self, tour: TourId) -> u32 {
+        self.exclusions.of_tour(tour).map(|(_, exclusion)| exclusion.view.counts.places).fold(0, u32::saturating_add)
+    }
+
     pub(in crate::shard) fn excluded_people(
         &self,
         tour: TourId,
