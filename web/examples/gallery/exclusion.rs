@@ -29,6 +29,7 @@ fn add_exclusions(samples: &mut Vec<Sample>) {
     let refunded = OwnExclusion { concerns_tickets: true, ..without_tickets.clone() };
     let awaiting_refund = OwnExclusion { refund_at: Some(moment(OPENING + 2 * DAY)), ..refunded.clone() };
     add_variant(samples, "order-tickets", "excluded").view::<Order>().exclusion = Some(awaiting_refund);
+    add_variant(samples, "order-tickets-excluded", "by-link").view::<Order>().by_link = true;
     for (name, exclusion) in [("excluded", without_tickets), ("excluded-refunded", refunded)] {
         copy_sample(samples, "tour-canceled", name).page = Box::new(ExcludedPage { show: show(), exclusion });
     }

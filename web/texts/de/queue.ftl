@@ -237,5 +237,7 @@ excluded-reason = Seine Begründung:
 excluded-refund-at = Ihre ungenutzten Tickets werden am { $when } storniert und erstattet, falls der Veranstalter die Entscheidung nicht zurücknimmt.
 excluded-refunded = Ihre ungenutzten Tickets sind storniert, und Sie erhalten den Kaufpreis zurück.
 excluded-contest = Diese Entscheidung hat ein Mensch getroffen. Wenn Sie sie für einen Irrtum halten, wenden Sie sich an:
+excluded-link-head = Der Veranstalter storniert diese Tickets am { $when }.
+excluded-link-contact = Wer sie bestellt hat, erhält den Kaufpreis der ungenutzten Tickets zurück. Bei Fragen wenden Sie sich an:
 notice-excluded = Mit diesen Angaben können Sie an diesem Verkauf nicht teilnehmen.
 notice-excluded-next = Wenn Sie das für einen Irrtum halten, wenden Sie sich bitte an den Veranstalter.

@@ -237,5 +237,7 @@ excluded-reason = Their reason:
 excluded-refund-at = Your unused tickets will be cancelled and refunded on { $when }, unless the organiser reverses this decision.
 excluded-refunded = Your unused tickets are cancelled, and you get back what you paid for them.
 excluded-contest = A person made this decision. If you think that it’s a mistake, contact:
+excluded-link-head = The organiser will cancel these tickets on { $when }.
+excluded-link-contact = The buyer gets back what they paid for unused tickets. If you have questions, contact:
 notice-excluded = You can’t take part in this sale with these details.
 notice-excluded-next = If you think that this is a mistake, please contact the organiser.

@@ -4,7 +4,7 @@ use super::fixture::{CONTACT, REASON, before_the_draw, exclude, reference_on, ru
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN};
 use crate::support::notifications::assert_contains_all;
-use crate::support::shop::{HOUR, MINUTE, SECOND};
+use crate::support::shop::{HOUR, SECOND};
 use crate::support::tour::{CODE, IN_AN_HOUR, Tour};
 use serde_json::{Value, json};
 use std::sync::atomic::Ordering;
@@ -95,14 +95,12 @@ async fn excluded_visitor_sees_the_reason_until_it_is_undone() {
     let reference = reference_on(&visitor.page);
     exclude(&tour, &[&reference]).await;
 
-    visitor.send("POST", &format!("{round}/join"), "key=again".to_owned()).await.expect(403, "excluded");
-    // A waiting visitor's state is cached for a minute.
-    world.advance(MINUTE).await;
     for path in [&round, &path_of(&tour.dates[1])] {
         let page = visitor.open(path).await.expect(200, "excluded");
         assert_contains_all(&page.html, &[EXCLUDED, REASON, CONTACT, &reference]);
         assert!(!page.contains("/join") && !page.contains("unused tickets"), "{}", page.html);
     }
+    visitor.send("POST", &format!("{round}/join"), "key=again".to_owned()).await.expect(403, "excluded");
 
     tour.staff(&format!("POST /tours/{}/exclusions/1/undo", tour.id), Value::Null).await;
     run_steps(&world).await;
@@ -110,7 +108,25 @@ async fn excluded_visitor_sees_the_reason_until_it_is_undone() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn order_page_announces_the_refund_also_through_its_link() {
+async fn waiting_costs_no_query_again_once_an_exclusion_has_spared_the_visitor() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = before_the_draw(&world).await;
+    let round = path_of(&tour.rounds[0]);
+    let mut fan = joined(&tour).await;
+    let reference = reference_on(&joined(&tour).await.page);
+    exclude(&tour, &[&reference]).await;
+    fan.open(&round).await.expect(200, "before");
+
+    world.advance(4 * SECOND).await;
+    // Another visitor's page refreshes what all pages share.
+    joined(&tour).await;
+    let queries = world.cluster.queries.load(Ordering::SeqCst);
+    fan.open(&round).await.expect(200, "before");
+    assert_eq!(world.cluster.queries.load(Ordering::SeqCst), queries);
+}
+
+#[tokio::test(start_paused = true)]
+async fn order_page_announces_the_refund_and_its_link_withholds_the_reason() {
     let world = World::new().with_public_url(ORIGIN);
     let tour = Tour::open(&world).await;
     let mut buyer = ordered(&tour, "Stalls-A-1", "one@tout.example").await;
@@ -121,10 +137,15 @@ async fn order_page_announces_the_refund_also_through_its_link() {
 
     let announcement = [EXCLUDED, REASON, CONTACT, "will be cancelled and refunded on"];
     assert_contains_all(&buyer.open(&order).await.html, &announcement);
-    assert_contains_all(&Browser::new(&world).open(&link).await.html, &announcement);
+    let mut friend = Browser::new(&world);
+    let is_discreet = |html: &str| [EXCLUDED, REASON, "Your reference"].iter().all(|text| !html.contains(text));
+    assert_contains_all(&friend.open(&link).await.html, &["The organiser will cancel these tickets on", CONTACT]);
+    assert!(is_discreet(&friend.page.html), "{}", friend.page.html);
+
     world.advance(HOUR).await;
     run_steps(&world).await;
     assert_contains_all(&buyer.open(&order).await.html, &[EXCLUDED, "Your unused tickets are cancelled"]);
+    assert!(is_discreet(&friend.open(&link).await.html));
 }
 
 #[tokio::test(start_paused = true)]
