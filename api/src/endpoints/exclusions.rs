@@ -77,7 +77,7 @@ endpoints!(
             .takes_idempotency_key()
             .takes(create_exclusion_example)
             .returns(201, "The exclusion, which continues by itself")
-            .errors(&[Code::OutOfBounds, Code::AtCapacity]);
+            .errors(&[Code::OutOfBounds, Code::LimitReached]);
 
     /// Lists a tour's exclusions.
     pub static LIST_EXCLUSIONS: Endpoint<TourId, (), ExclusionList> =

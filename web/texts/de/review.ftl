@@ -11,7 +11,7 @@ review-from-now = Warteplätze und Bestellungen aus der Zeit vor dem Einschalten
 review-switch-on = Prüfung einschalten
 review-stored = Was die Prüfung speichert
 review-switch-off = Prüfung ausschalten
-review-switch-off-next = Wenn Sie die Prüfung ausschalten, wird nichts mehr erfasst. Ausschlüsse bleiben bestehen, und die gespeicherten Daten werden zu denselben Zeiten gelöscht.
+review-switch-off-next = Wenn Sie die Prüfung ausschalten, wird nichts mehr erfasst, und die Karten ausgeschlossener Personen werden nicht mehr erkannt. Im Übrigen bleiben Ausschlüsse bestehen, und die gespeicherten Daten werden zu denselben Zeiten gelöscht.
 form-done-review-on = Die Prüfung ist eingeschaltet.
 form-done-review-off = Die Prüfung ist ausgeschaltet.
 review-groups = Größte Gruppen
@@ -78,7 +78,7 @@ exclude-unmatched = { $count ->
 }
 exclude-change-list = Liste ändern
 exclude-effects = Was passiert
-exclude-effect-places = Die Warteplätze, Warenkörbe und Wartelisteneinträge dieser Personen enden sofort. Mit demselben Konto oder Zugangscode und derselben E-Mail-Adresse oder Karte können sie nicht zurückkehren.
+exclude-effect-places = Die Warteplätze, Warenkörbe und Wartelisteneinträge dieser Personen enden sofort. Mit demselben Konto oder Zugangscode und derselben E-Mail-Adresse können sie nicht zurückkehren. Solange die Prüfung eingeschaltet ist, werden auch ihre Karten abgelehnt.
 exclude-effect-unpaid = { $count ->
     [one] Eine unbezahlte Bestellung wird storniert.
    *[other] { $count } unbezahlte Bestellungen werden storniert.

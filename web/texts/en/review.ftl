@@ -11,7 +11,7 @@ review-from-now = Places and orders from before you switch it on form no groups.
 review-switch-on = Switch review on
 review-stored = What review stores
 review-switch-off = Switch review off
-review-switch-off-next = If you switch review off, nothing more is collected. Exclusions stay in force, and the stored data is deleted at the same times.
+review-switch-off-next = If you switch review off, nothing more is collected, and excluded people’s cards are no longer recognised. Otherwise, exclusions stay in force, and the stored data is deleted at the same times.
 form-done-review-on = Review is on.
 form-done-review-off = Review is off.
 review-groups = Largest groups
@@ -78,7 +78,7 @@ exclude-unmatched = { $count ->
 }
 exclude-change-list = Change the list
 exclude-effects = What happens
-exclude-effect-places = Their places, baskets and waiting list entries end at once. They can’t return with the same account, email address, access code or card.
+exclude-effect-places = Their places, baskets and waiting list entries end at once. They can’t return with the same account, email address or access code. While review is on, their cards are refused too.
 exclude-effect-unpaid = { $count ->
     [one] One unpaid order is cancelled.
    *[other] { $count } unpaid orders are cancelled.
