@@ -146,7 +146,7 @@ pub struct ExclusionNotice {
     pub readmitted_at: Option<Timestamp>,
     /// Their latest place in the last round that they joined, for its reference.
     pub ticket: Option<TicketId>,
-    /// Whether they wait or have a turn in any round now.
+    /// Whether they have a turn now, or wait in a round that has not closed for good.
     pub has_place: bool,
     /// The number of tickets that they have now.
     pub tickets: u32,

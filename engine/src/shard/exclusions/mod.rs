@@ -50,7 +50,7 @@ pub(super) struct Exclusion {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct ExcludedPerson {
     /// The places that a readmission gives back: those that were ended, and those of cancelled and refunded orders. Of
-    /// several in one round, the last counts. Those that were given back are removed.
+    /// several in one round, the best counts. Those that were given back are removed.
     places: Vec<TicketId>,
     /// The [inboxes](crate::AddressKey::of_inbox) that are barred with the person, and the cards, whose upper half is zero.
     /// Empty after a readmission.
@@ -123,6 +123,11 @@ impl Exclusions {
     /// Returns an exclusion for modification. It must exist.
     fn get_mut(&mut self, id: ExclusionId) -> &mut Exclusion {
         self.all.get_mut(id.key()).expect("the caller found the exclusion")
+    }
+
+    /// A person's row, which must exist. Read it just before its use, because a readmission can change another id's row.
+    fn person(&self, id: PersonId) -> ExcludedPerson {
+        self.people.get(&id.key()).expect("the caller found the person")
     }
 
     /// A tour's exclusions, oldest first.

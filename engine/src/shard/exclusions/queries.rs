@@ -4,6 +4,7 @@ use super::{ExcludedPerson, ExclusionId, PersonId};
 use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::shard::holds::count;
+use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{
     ERASED_ADDRESS, ExclusionImpact, ExclusionNotice, ExclusionNumber, ExclusionView, LanguageCode, Money, OrderState,
@@ -16,6 +17,15 @@ fn add_amount(sums: &mut Vec<Money>, amount: Money) {
     match sums.binary_search_by_key(&amount.currency, |sum| sum.currency) {
         Ok(index) => sums[index].amount = sums[index].amount.saturating_add(amount.amount),
         Err(index) => sums.insert(index, amount),
+    }
+}
+
+/// Whether one id has a turn in a round, or waits for one that can still come.
+fn has_place(round: &Showtime, user: UserId) -> bool {
+    match round.queue.ticket_of(user).map(|number| round.queue.standing(number)) {
+        Some(TicketStanding::Called { .. } | TicketStanding::Shopping { .. }) => true,
+        Some(TicketStanding::Prequeue | TicketStanding::Waiting) => !round.is_superseded(),
+        Some(TicketStanding::Done | TicketStanding::Left | TicketStanding::Expired) | None => false,
     }
 }
 
@@ -52,7 +62,7 @@ impl Shard {
 
     pub(in crate::shard) fn exclusion_notice(&self, tour: TourId, user: UserId) -> Option<ExclusionNotice> {
         let (id, person) = self.barring_row(tour, user).or_else(|| self.latest_readmission(tour, user))?;
-        let has_place_in = |round: &Showtime| self.identity.linked_ids(user).any(|one| round.has_active_ticket(one));
+        let has_place_in = |round: &Showtime| self.identity.linked_ids(user).any(|one| has_place(round, one));
         let paid = self.order_views_in_tour(tour, user).filter(|order| order.state == OrderState::Completed);
         Some(ExclusionNotice {
             exclusion: self.exclusions.all.get(&id.exclusion.key())?.view.clone(),

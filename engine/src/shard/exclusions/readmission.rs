@@ -5,8 +5,7 @@
 use super::{ExcludedPerson, ExclusionId, PersonId};
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{Event, ExclusionNumber, Outcome, Refusal, TourId, UserId};
-use std::collections::BTreeMap;
+use crate::{Event, ExclusionNumber, Outcome, Refusal, TicketId, TourId, UserId};
 
 impl Shard {
     pub(in crate::shard) fn readmit(
@@ -18,12 +17,13 @@ impl Shard {
     ) -> Result<Outcome, Refusal> {
         let exclusion = ExclusionId { tour, number };
         self.unerased_exclusion(exclusion)?;
-        let rows: Vec<_> = self.rows_in_exclusion(exclusion, user).collect();
+        let rows: Vec<PersonId> = self.rows_in_exclusion(exclusion, user).map(|(id, _)| id).collect();
         if rows.is_empty() {
             return Err(Refusal::NoSuchUser);
         }
 
-        for (id, person) in rows {
+        for id in rows {
+            let person = self.exclusions.person(id);
             if person.readmitted_at.is_none() {
                 self.readmit_person(id, person, events);
             }
@@ -37,18 +37,32 @@ impl Shard {
         self.exclusions.lift_bars(id, &mut person);
         self.exclusions.get_mut(id.exclusion).view.counts.readmitted += 1;
 
-        let mut last_places = BTreeMap::new();
-        for &ticket in &person.places {
-            last_places.insert(ticket.queue, ticket);
+        let ExclusionId { tour, number } = id.exclusion;
+        if let Some((other_id, mut other)) = self.barring_row(tour, id.user) {
+            // Another of their ids is still barred, so its readmission gives these places back.
+            for ticket in std::mem::take(&mut person.places) {
+                other.add_place(ticket);
+            }
+            self.exclusions.people.insert(other_id.key(), &other);
+        } else {
+            self.restore_best_places(&mut person, events);
         }
-        for ticket in last_places.into_values() {
+        self.exclusions.people.insert(id.key(), &person);
+        events.push(tour.first_round(), Event::BuyerReadmitted { exclusion: number, user: id.user });
+    }
+
+    /// Restores the best possible place in each round, which is then an obstacle to the others. The caller stores the person.
+    fn restore_best_places(&mut self, person: &mut ExcludedPerson, events: &mut Events) {
+        let mut places = person.places.clone();
+        places.sort_by_cached_key(|ticket: &TicketId| {
+            let round = self.queue(ticket.queue);
+            (ticket.queue, round.queue.public_position(ticket.number, round.sale().method), ticket.number)
+        });
+        for ticket in places {
             if self.turn_obstacle(ticket, true).is_none() {
                 self.restore_place(ticket, true, events);
                 person.places.retain(|&other| other != ticket);
             }
         }
-        self.exclusions.people.insert(id.key(), &person);
-        let ExclusionId { tour, number } = id.exclusion;
-        events.push(tour.first_round(), Event::BuyerReadmitted { exclusion: number, user: id.user });
     }
 }

@@ -224,14 +224,16 @@ impl Shard {
     ) -> bool {
         let count = self.state.bounds.excluded_per_step;
         let from = self.exclusions.all[&id.key()].next_person;
-        let mut batch: Vec<_> = self.exclusions.people_of(id, from).take(count + 1).collect();
+        let people = self.exclusions.people_of(id, from).map(|(person_id, _)| person_id);
+        let mut batch: Vec<PersonId> = people.take(count + 1).collect();
         let next = if batch.len() > count { batch.pop() } else { None };
-        for (person_id, person) in batch {
+        for person_id in batch {
+            let person = self.exclusions.person(person_id);
             if person.readmitted_at.is_none() {
                 process(self, person_id, person, events);
             }
         }
-        let Some((next, _)) = next else { return false };
+        let Some(next) = next else { return false };
         self.exclusions.get_mut(id).next_person = next.user;
         true
     }

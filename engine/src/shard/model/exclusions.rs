@@ -342,11 +342,14 @@ impl Model {
         self.record_mut(key).readmitted_at = Some(self.now);
         self.record_mut(key).keys.clear();
         self.counts_mut(key).readmitted += 1;
-        for round in self.rounds(key.tour) {
-            let last = self.record_mut(key).places.iter().copied().rfind(|place| place.queue.showtime() == round);
-            if let Some(place) = last
-                && self.turn_obstacle(place, true).is_none()
-            {
+        if let Some(other) = self.bar_on(key.tour, key.user) {
+            let places = std::mem::take(&mut self.record_mut(key).places);
+            self.record_mut(other).places.extend(places);
+        }
+        let mut best_first = self.record_mut(key).places.clone();
+        best_first.sort_by_key(|it| (it.queue, self.shows[&it.queue.showtime()].position_of(it.number.0), it.number));
+        for place in best_first {
+            if self.turn_obstacle(place, true).is_none() {
                 self.restore_place(place, true);
                 self.record_mut(key).places.retain(|other| *other != place);
             }

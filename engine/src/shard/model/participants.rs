@@ -101,7 +101,7 @@ impl Model {
             user: self.owning_account(user),
             readmitted_at: record.readmitted_at,
             ticket: self.latest_place(tour, user),
-            has_place: places.any(|place| self.ticket(place).is_live()),
+            has_place: places.any(|place| self.place_ending(tour, place).is_none()),
             tickets: paid.map(|order| count_places(&order.places)).sum(),
             refunded_tickets: record.refunded_tickets,
             email: self.given_address(tour, user),

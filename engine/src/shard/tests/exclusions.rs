@@ -323,6 +323,71 @@ fn account_that_adopts_a_barred_guest_loses_its_place() {
 }
 
 #[test]
+fn account_gets_back_the_better_place_of_a_barred_guest() {
+    check(expect![[r#"
+        tour fifo room=1         => created
+        1s repeat 4 u{} join     => #4 waiting
+        2s org tour exclude u2   => exclusion 1
+        3s u4 people adopt u2    => done
+        4s org tour readmit 1 u4 => done
+        4s org see queue         => u1 called, u2 waiting, u3 waiting, u4 left
+    "#]]);
+}
+
+#[test]
+fn ids_that_were_merged_after_their_exclusion_get_back_the_better_place() {
+    check(expect![[r#"
+        tour fifo room=1          => created
+        1s repeat 4 u{} join      => #4 waiting
+        2s org tour exclude u2 u4 => exclusion 1
+        3s u2 people adopt u4     => done
+        4s org tour readmit 1 u2  => done
+        4s org see queue          => u1 called, u2 waiting, u3 waiting, u4 left
+    "#]]);
+}
+
+#[test]
+fn undo_gives_merged_ids_the_better_place() {
+    check(expect![[r#"
+        tour fifo room=1          => created
+        1s repeat 4 u{} join      => #4 waiting
+        2s org tour exclude u2 u4 => exclusion 1
+        3s u4 people adopt u2     => done
+        4s org tour undo 1        => done
+        4s org see queue          => u1 called, u2 waiting, u3 waiting, u4 left
+    "#]]);
+}
+
+#[test]
+fn place_returns_when_the_last_bar_of_its_person_is_lifted() {
+    check(expect![[r#"
+        tour fifo room=1       => created
+        1s repeat 4 u{} join   => #4 waiting
+        2s org tour exclude u2 => exclusion 1
+        2s org tour exclude u4 => exclusion 2
+        3s u4 people adopt u2  => done
+        4s org tour undo 1     => done
+        4s u2 see history      => #2 left (Excluded); #4 left (Excluded)
+        5s org tour undo 2     => done
+        5s org see queue       => u1 called, u2 waiting, u3 waiting, u4 left
+    "#]]);
+}
+
+#[test]
+fn notice_counts_a_turn_in_a_superseded_round_but_no_waiting_place() {
+    check(expect![[r#"
+        tour fifo room=1                 => created
+        0s org tour round fifo opens=60s => created
+        1s repeat 2 u{} join             => #2 waiting
+        2s org tour exclude u1 u2        => exclusion 1
+        3s org tour undo 1               => done
+        59s u2 see notice                => exclusion 1, readmitted at 3s: places 1; no address
+        61s u2 see notice                => exclusion 1, readmitted at 3s: nothing; no address
+        61s u1 see notice                => exclusion 1, readmitted at 3s: places 1; no address
+    "#]]);
+}
+
+#[test]
 fn undo_returns_places_to_their_positions() {
     check(expect![[r#"
         tour fifo room=1          => created

@@ -30,6 +30,8 @@ impl MachineAndModel {
             let found = status.sale.tour.ok_or("the status has no tour")?;
             require_equal("limit", &found.limit, &wanted.limit)?;
             require_equal("review", &found.has_review, &self.model.review.tours.contains(&tour))?;
+            let excluded_places: u32 = self.model.exclusions_of(tour).map(|it| it.view.counts.places).sum();
+            require_equal("excluded places", &found.excluded_places, &excluded_places)?;
             require_equal("current round", &found.current_round, &self.model.current_round(tour))?;
             let names: Vec<_> = found.rounds.iter().map(|it| it.name.clone()).collect();
             let listed = self.model.listed_rounds(tour).into_iter();
