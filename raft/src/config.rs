@@ -1,6 +1,6 @@
 //! Node configuration, injected dependencies and startup errors.
 
-use crate::checkpoint::{ForeignCheckpoints, NoAnswer};
+use crate::checkpoint::{ForeignCheckpoints, NoAnswer, PAGE_BYTES};
 use crate::seams::{
     CheckpointStore, Clock, Connector, Disk, MemoryMeter, Spawner, Unmeasured, check_address, is_damage,
 };
@@ -186,7 +186,7 @@ impl NodeConfig {
             showtime_timeout: Duration::from_secs(10),
             // Commands that create venues contain whole seat plans, so allow for a few long ones.
             proposals: Bounds { len_max: 8_192, bytes_max: 32 << 20, batch_len_max: 1_024, batch_bytes_max: 1 << 20 },
-            checkpoint_page_bytes: 256 << 10,
+            checkpoint_page_bytes: PAGE_BYTES,
         }
     }
 

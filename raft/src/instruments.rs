@@ -133,8 +133,8 @@ impl CheckpointStore for TimedStore {
         self.store.commit_anew()
     }
 
-    fn should_drop_cache(&self) -> bool {
-        self.store.should_drop_cache()
+    fn should_drop_cache(&self, is_memory_low: bool) -> bool {
+        self.store.should_drop_cache(is_memory_low)
     }
 
     fn drop_cache(&self) -> BoxFuture<'_, io::Result<()>> {

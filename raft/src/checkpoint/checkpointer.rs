@@ -59,6 +59,7 @@ pub(super) struct Checkpointer {
     pub(super) repairs: Vec<Instant>,
     pub(super) keeps_cache_until: Option<Instant>,
     pub(super) all_attached: Arc<AtomicBool>,
+    pub(super) is_memory_low: Arc<AtomicBool>,
     pub(super) dirty_bytes: Arc<DirtyBytes>,
     pub(super) page_bytes: Arc<AtomicUsize>,
     pub(super) progress: Arc<CheckpointerProgress>,
@@ -118,7 +119,7 @@ impl Checkpointer {
     async fn drop_cache_if_due(&mut self) -> io::Result<()> {
         let begun = Instant::now();
         // If the store then fails, it can be rebuilt only once all groups are in memory.
-        let is_due = self.store.should_drop_cache()
+        let is_due = self.store.should_drop_cache(self.is_memory_low.load(Ordering::Relaxed))
             && self.all_attached.load(Ordering::Relaxed)
             && self.keeps_cache_until.is_none_or(|until| until <= begun);
         if is_due

@@ -56,8 +56,9 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
 use vestibule_engine::{GroupId, Row};
 
-/// How many bytes of rows are read from the store at a time by default.
-const PAGE_BYTES: usize = 256 << 10;
+/// How many bytes of rows are read from the store at a time by default. On a busy node, each page of a snapshot waits
+/// for its turn, so smaller pages make a move slower.
+pub(crate) const PAGE_BYTES: usize = 1 << 20;
 /// How long a save waits for the log to sync the applied entries. After the timeout, the caller gets an older
 /// checkpoint.
 const LOG_TIMEOUT: Duration = Duration::from_secs(30);
@@ -114,6 +115,7 @@ pub struct Checkpoints {
     dirty_bytes: Arc<DirtyBytes>,
     page_bytes: Arc<AtomicUsize>,
     all_attached: Arc<AtomicBool>,
+    is_memory_low: Arc<AtomicBool>,
     interval: Duration,
 }
 
@@ -142,6 +144,7 @@ impl Checkpoints {
         let pulse = Arc::<CheckpointerProgress>::default();
         let page_bytes = Arc::new(AtomicUsize::new(PAGE_BYTES));
         let all_attached: Arc<AtomicBool> = Arc::default();
+        let is_memory_low: Arc<AtomicBool> = Arc::default();
         let task = Checkpointer {
             store,
             owner,
@@ -153,6 +156,7 @@ impl Checkpoints {
             repairs: Vec::new(),
             keeps_cache_until: None,
             all_attached: all_attached.clone(),
+            is_memory_low: is_memory_low.clone(),
             dirty_bytes: dirt.clone(),
             page_bytes: page_bytes.clone(),
             progress: pulse.clone(),
@@ -169,6 +173,7 @@ impl Checkpoints {
                 dirty_bytes: dirt,
                 page_bytes,
                 all_attached,
+                is_memory_low,
                 interval,
             },
             task.run(received),
@@ -179,6 +184,11 @@ impl Checkpoints {
     /// then the store is never rebuilt.
     pub fn note_all_attached(&self) {
         self.all_attached.store(true, Ordering::Relaxed);
+    }
+
+    /// The flag to set while the node is low on memory. The store then gives up its cache even while it is busy.
+    pub(crate) fn low_memory_flag(&self) -> Arc<AtomicBool> {
+        self.is_memory_low.clone()
     }
 
     /// Runs a job on the checkpointer and returns its result.

@@ -41,7 +41,7 @@ struct MemoryStore {
 }
 
 impl CheckpointStore for MemoryStore {
-    fn should_drop_cache(&self) -> bool {
+    fn should_drop_cache(&self, _is_memory_low: bool) -> bool {
         self.cache_checks.fetch_add(1, Ordering::Relaxed);
         self.has_large_cache.load(Ordering::Relaxed)
     }

@@ -19,6 +19,7 @@ use crate::seams::{MemoryMeter, MemoryUse};
 use crate::types::NodeId;
 use openraft::async_runtime::WatchReceiver;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use vestibule_engine::Growth;
 use vestibule_proto::v1::MemoryState;
@@ -33,6 +34,8 @@ const HYSTERESIS: u64 = 5;
 pub(crate) struct MemoryWatch {
     node: NodeId,
     meter: Arc<dyn MemoryMeter>,
+    /// Tells the checkpointer that this node's memory is scarce or worse.
+    is_low: Arc<AtomicBool>,
     own: Mutex<(MemoryUse, MemoryState)>,
     others: Mutex<BTreeMap<NodeId, MemoryState>>,
 }
@@ -42,8 +45,8 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl MemoryWatch {
-    pub(crate) fn new(node: NodeId, meter: Arc<dyn MemoryMeter>) -> Self {
-        let watch = Self { node, meter, own: Mutex::default(), others: Mutex::default() };
+    pub(crate) fn new(node: NodeId, meter: Arc<dyn MemoryMeter>, is_low: Arc<AtomicBool>) -> Self {
+        let watch = Self { node, meter, is_low, own: Mutex::default(), others: Mutex::default() };
         watch.measure();
         watch
     }
@@ -53,6 +56,7 @@ impl MemoryWatch {
         let measured = self.meter.read();
         let mut own = lock(&self.own);
         *own = (measured, classify_usage(measured, own.1));
+        self.is_low.store(own.1 >= MemoryState::Scarce, Ordering::Relaxed);
         *own
     }
 
@@ -138,7 +142,7 @@ fn classify_usage(measured: MemoryUse, before: MemoryState) -> MemoryState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::sync::atomic::{AtomicU64, Ordering};
+    use std::sync::atomic::AtomicU64;
 
     #[derive(Default)]
     struct FakeMeter(AtomicU64);
@@ -153,7 +157,7 @@ mod tests {
     fn memory_states_have_hysteresis() {
         use MemoryState::{Enough, Scarce, Short, Spent};
         let meter = Arc::new(FakeMeter::default());
-        let watch = MemoryWatch::new(1, meter.clone());
+        let watch = MemoryWatch::new(1, meter.clone(), Arc::default());
         for (percent, state) in [
             (69, Enough),
             (70, Scarce),
@@ -171,6 +175,7 @@ mod tests {
         ] {
             meter.0.store(percent, Ordering::Relaxed);
             assert_eq!(watch.measure().1, state, "{percent} %");
+            assert_eq!(watch.is_low.load(Ordering::Relaxed), state != Enough, "{percent} %");
         }
         assert_eq!(
             classify_usage(MemoryUse { used_bytes: 1 << 40, limit_bytes: 0 }, Enough),
@@ -192,7 +197,7 @@ mod tests {
 
     #[test]
     fn one_low_memory_node_blocks_growth() {
-        let watch = MemoryWatch::new(1, Arc::new(FakeMeter::default()));
+        let watch = MemoryWatch::new(1, Arc::new(FakeMeter::default()), Arc::default());
         watch.record_peer_state(2, MemoryState::Scarce);
         assert!(watch.low_memory_nodes(Growth::Catalogue).is_empty());
         watch.record_peer_state(3, MemoryState::Short);

@@ -167,6 +167,7 @@ impl Node {
             instruments,
             fail,
         };
+        let memory = Arc::new(MemoryWatch::new(config.id, options.meter.clone(), checkpoints.low_memory_flag()));
         let replicas = Replicas {
             program_level,
             snapshot_entries: config.snapshot_entries,
@@ -178,7 +179,7 @@ impl Node {
             groups: Arc::new(Groups::default()),
             transitions: Arc::default(),
             pins: Arc::default(),
-            memory: Arc::new(MemoryWatch::new(config.id, options.meter.clone())),
+            memory,
             shared,
             stop: follower,
         };

@@ -10,6 +10,7 @@ mod process_memory;
 mod sled_files;
 #[expect(clippy::disallowed_methods, reason = "the real store")]
 pub mod sled_store;
+mod sled_trees;
 #[expect(clippy::disallowed_methods, reason = "the real disk")]
 pub mod std_disk;
 
@@ -140,9 +141,9 @@ pub trait CheckpointStore: Send + Sync + 'static {
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>>;
     /// Replaces the old store with the flushed content of the new one.
     fn commit_anew(&self) -> BoxFuture<'_, io::Result<()>>;
-    /// Whether [`CheckpointStore::drop_cache`] would free much memory, and disturb little. Called after each periodic
-    /// checkpoint.
-    fn should_drop_cache(&self) -> bool {
+    /// Whether [`CheckpointStore::drop_cache`] would free much memory, and disturb little unless the node needs that
+    /// memory. Called after each periodic checkpoint.
+    fn should_drop_cache(&self, _is_memory_low: bool) -> bool {
         false
     }
     /// Flushes, and frees the rows that the store keeps in memory. No row changes.

@@ -4,52 +4,39 @@
 //! Trees are cleared, never dropped, because sled's recovery takes dropped trees for damage. The files are checked
 //! before sled opens them ([`sled_files`]), because opening good files can also take minutes.
 //!
-//! sled's cache does not keep to its size: it never evicts a leaf that was changed at the time, or read by a short call,
-//! and keeps hundreds of leaves however large they are. It would end up with a copy of every row, so the database is
-//! closed and opened again in a quiet moment.
+//! sled's cache keeps hundreds of leaves however large they are, so the database is closed and opened again in a quiet
+//! moment after much traffic, or when the node is low on memory.
 
 use crate::seams::is_damage;
 use crate::seams::sled_files;
+use crate::seams::sled_trees::SledTrees;
 use crate::seams::{CheckpointStore, ProcessMemory, StoredChanges, StoredRows};
 use futures::future::BoxFuture;
 use std::fs::File;
 use std::io;
-use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::RecvTimeoutError;
 use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 use vestibule_engine::Level;
 
-/// The number of entries in a leaf. Small, because a flush rewrites every leaf that changed.
-const LEAF_FANOUT: usize = 128;
-/// Bytes of memory for sled's cache. Small, because the store is mostly written and rarely read.
-const CACHE_BYTES: usize = 32 << 20;
 /// What sled's cache takes for a row, besides its key and value.
 const ROW_OVERHEAD_BYTES: usize = 32;
 /// The cache is worth dropping after this many bytes were read or written.
 const DROPPED_BYTES_MIN: usize = 8 << 20;
-/// The cache is dropped only after this many periodic checkpoints in a row with fewer than [`QUIET_BYTES_MAX`] each.
+/// Unless memory is low, the cache is dropped only after this many periodic checkpoints in a row with fewer than [`QUIET_BYTES_MAX`] each.
 const QUIET_CHECKPOINTS_MIN: u32 = 8;
 const QUIET_BYTES_MAX: usize = 1 << 20;
 /// Opening waits until the machine has written the data of all programs, so the cache stays while there is more.
 const UNWRITTEN_BYTES_MAX: u64 = 256 << 20;
-/// sled compresses every leaf that it writes. This zstd level removes only obvious repetition: level 1 takes several
-/// times as long to save about a quarter of the space.
-const COMPRESSION_LEVEL: i32 = -20;
 /// How often to log that sled is still opening its database.
 const OPEN_LOG_INTERVAL: Duration = Duration::from_secs(10);
-/// The maximum number of rows removed in one write when a namespace is cleared.
-const CLEAR_BATCH_LEN: usize = 4_096;
+/// About this many bytes of rows are removed in one write when a namespace is cleared.
+const CLEAR_BATCH_BYTES: usize = 1 << 20;
 /// The store flushes automatically after this many written bytes, because unflushed data stays in memory.
 const UNFLUSHED_BYTES_MAX: usize = 8 << 20;
 /// The maximum number of flushes before a database is closed. They are repeated until nothing is left to write.
 const LAST_FLUSHES_MAX: u32 = 8;
-/// sled's background flush interval, set so high that it never fires. Without an interval, each tree handle would flush
-/// when dropped, swallow any error, and make the next flush hang.
-const FLUSH_EVERY_MS: usize = usize::MAX;
-
-type Db = sled::Db<LEAF_FANOUT>;
 
 /// See [`CheckpointStore::shut_out_below`].
 pub(crate) type DowngradeGuard = Box<dyn Fn(Level) -> io::Result<()> + Send + Sync>;
@@ -66,7 +53,7 @@ pub struct SledStore {
 
 /// An open database, or `None` after opening failed.
 struct Database {
-    db: Option<Db>,
+    db: Option<SledTrees>,
     /// Bytes written since the last flush.
     unflushed: usize,
     /// The first error of any call. Later calls fail at once: they could not succeed, and a flush would wait forever.
@@ -88,35 +75,32 @@ impl Traffic {
         self.bytes += rows * ROW_OVERHEAD_BYTES + bytes;
     }
 
-    /// Records a periodic checkpoint. Returns whether there was much traffic, but not lately.
-    fn has_subsided(&mut self) -> bool {
+    /// Records a periodic checkpoint. Returns whether there was much traffic, and it has subsided or memory is low.
+    fn is_worth_dropping(&mut self, is_memory_low: bool) -> bool {
         let recent = self.bytes - std::mem::replace(&mut self.bytes_before, self.bytes);
         self.quiet_checkpoints = if recent < QUIET_BYTES_MAX { self.quiet_checkpoints.saturating_add(1) } else { 0 };
-        self.bytes >= DROPPED_BYTES_MIN && self.quiet_checkpoints >= QUIET_CHECKPOINTS_MIN
+        self.bytes >= DROPPED_BYTES_MIN && (is_memory_low || self.quiet_checkpoints >= QUIET_CHECKPOINTS_MIN)
     }
 }
 
 impl Database {
-    fn new(db: Option<Db>) -> Self {
+    fn new(db: Option<SledTrees>) -> Self {
         Self { db, unflushed: 0, failed: None, traffic: Traffic::default() }
     }
 
-    fn open_db(&self) -> io::Result<&Db> {
+    fn call<T>(&mut self, work: impl FnOnce(&mut SledTrees) -> io::Result<T>) -> io::Result<T> {
         if let Some((kind, reason)) = &self.failed {
             return Err(io::Error::new(*kind, format!("the database has failed before: {reason}")));
         }
-        self.db.as_ref().ok_or_else(|| io::Error::other("the database is not open"))
-    }
-
-    fn call<T>(&mut self, work: impl FnOnce(&Db) -> io::Result<T>) -> io::Result<T> {
-        work(self.open_db()?).inspect_err(|error| self.failed = Some((error.kind(), error.to_string())))
+        let db = self.db.as_mut().ok_or_else(|| io::Error::other("the database is not open"))?;
+        work(db).inspect_err(|error| self.failed = Some((error.kind(), error.to_string())))
     }
 
     /// Returns the number of leaves that were written.
     fn flush(&mut self) -> io::Result<u64> {
-        let flushed = self.call(|db| db.flush())?;
+        let leaves = self.call(SledTrees::flush)?;
         self.unflushed = 0;
-        Ok(flushed.objects_flushed)
+        Ok(leaves)
     }
 
     /// Flushes until nothing is left to write. Each flush may relocate leaves that the previous one left fragmented.
@@ -192,62 +176,24 @@ impl SledStore {
         self.database.lock().expect("sled does not panic once it is open")
     }
 
-    fn with_db<T>(&self, work: impl FnOnce(&Db) -> io::Result<T>) -> io::Result<T> {
-        self.lock().call(work)
-    }
-
     /// The names of all namespaces. Damaged files can make sled panic here.
     pub fn namespaces(&self) -> Vec<String> {
-        let database = self.lock();
-        let trees = database.db.as_ref().map(Db::export).unwrap_or_default();
-        trees.into_iter().filter_map(|(_, name, _)| String::from_utf8(name).ok()).collect()
+        self.lock().db.as_ref().map(SledTrees::namespaces).unwrap_or_default()
     }
 
     fn write_blocking(&self, namespace: &str, changes: StoredChanges) -> io::Result<()> {
-        let mut batch = sled::Batch::default();
-        let mut bytes = 0;
         let rows = changes.len();
-        for (key, value) in changes {
-            bytes += key.len() + value.as_ref().map_or(0, Vec::len);
-            match value {
-                Some(value) => batch.insert(key, value),
-                None => batch.remove(key),
-            }
-        }
+        let bytes = changes.iter().map(|(key, value)| key.len() + value.as_ref().map_or(0, Vec::len)).sum();
         let mut database = self.lock();
-        database.call(|db| db.open_tree(namespace)?.apply_batch(batch))?;
+        database.call(|db| db.write(namespace, changes))?;
         database.traffic.record(rows, bytes);
         database.record_written(bytes)
     }
 
-    fn get_blocking(&self, namespace: &str, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
-        self.with_db(|db| {
-            if !db.contains_tree(namespace)? {
-                return Ok(None);
-            }
-            Ok(db.open_tree(namespace)?.get(key)?.map(|value| value.to_vec()))
-        })
-    }
-
     fn scan_blocking(&self, namespace: &str, after: Option<&[u8]>, bytes_max: usize) -> io::Result<StoredRows> {
-        let rows = self.with_db(|db| {
-            if !db.contains_tree(namespace)? {
-                return Ok(Vec::new());
-            }
-            let from = after.map_or(Bound::Unbounded, |key| Bound::Excluded(key.to_vec()));
-            let mut rows = Vec::new();
-            let mut bytes = 0;
-            for row in db.open_tree(namespace)?.range((from, Bound::Unbounded)) {
-                let (key, value) = row?;
-                bytes += key.len() + value.len();
-                rows.push((key.to_vec(), value.to_vec()));
-                if bytes >= bytes_max {
-                    break;
-                }
-            }
-            Ok(rows)
-        })?;
-        self.lock().traffic.record(rows.len(), rows.iter().map(|(key, value)| key.len() + value.len()).sum());
+        let mut database = self.lock();
+        let rows = database.call(|db| db.scan(namespace, after, bytes_max))?;
+        database.traffic.record(rows.len(), rows.iter().map(|(key, value)| key.len() + value.len()).sum());
         Ok(rows)
     }
 
@@ -261,11 +207,15 @@ impl SledStore {
     }
 
     fn clear_blocking(&self, namespace: &str) -> io::Result<()> {
-        let mut database = self.lock();
-        while database.call(|db| remove_batch(db, namespace))? {
-            database.flush()?;
+        // sled keeps the emptied leaves, so each batch starts after the last one.
+        let mut after = None;
+        loop {
+            let rows = self.scan_blocking(namespace, after.as_deref(), CLEAR_BATCH_BYTES)?;
+            let Some((last, _)) = rows.last() else { return Ok(()) };
+            after = Some(last.clone());
+            self.write_blocking(namespace, rows.into_iter().map(|(key, _)| (key, None)).collect())?;
+            self.lock().flush()?;
         }
-        Ok(())
     }
 
     fn begin_replacement(&self) -> io::Result<()> {
@@ -294,22 +244,6 @@ impl SledStore {
         *database = open(&self.directory, self.timeout).map_err(to_io)?;
         Ok(())
     }
-}
-
-/// Removes up to [`CLEAR_BATCH_LEN`] rows of a namespace. Returns whether there were any.
-fn remove_batch(db: &Db, namespace: &str) -> io::Result<bool> {
-    if !db.contains_tree(namespace)? {
-        return Ok(false);
-    }
-    let tree = db.open_tree(namespace)?;
-    let mut batch = sled::Batch::default();
-    let mut count = 0;
-    for key in tree.iter().keys().take(CLEAR_BATCH_LEN) {
-        batch.remove(key?);
-        count += 1;
-    }
-    tree.apply_batch(batch)?;
-    Ok(count > 0)
 }
 
 /// The suffixes of a new database that is not complete yet, and of the old one while it is being replaced.
@@ -396,12 +330,7 @@ fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> 
     std::thread::Builder::new().name("sled-open".to_owned()).spawn(move || {
         let opened = std::panic::catch_unwind(|| {
             sync_tree(&path)?;
-            sled::Config::new()
-                .path(&path)
-                .flush_every_ms(Some(FLUSH_EVERY_MS))
-                .cache_capacity_bytes(CACHE_BYTES)
-                .zstd_compression_level(COMPRESSION_LEVEL)
-                .open::<LEAF_FANOUT>()
+            SledTrees::open(&path)
         });
         // The receiver is gone if it has timed out.
         let _ = sender.send(opened);
@@ -432,7 +361,7 @@ impl CheckpointStore for SledStore {
     }
 
     fn get<'a>(&'a self, namespace: &'a str, key: &'a [u8]) -> BoxFuture<'a, io::Result<Option<Vec<u8>>>> {
-        Box::pin(async move { self.get_blocking(namespace, key) })
+        Box::pin(async move { self.lock().call(|db| db.get(namespace, key)) })
     }
 
     fn scan<'a>(
@@ -464,8 +393,9 @@ impl CheckpointStore for SledStore {
         Box::pin(async move { self.commit_replacement() })
     }
 
-    fn should_drop_cache(&self) -> bool {
-        self.lock().traffic.has_subsided() && ProcessMemory::new(None).unwritten_bytes() <= UNWRITTEN_BYTES_MAX
+    fn should_drop_cache(&self, is_memory_low: bool) -> bool {
+        self.lock().traffic.is_worth_dropping(is_memory_low)
+            && ProcessMemory::new(None).unwritten_bytes() <= UNWRITTEN_BYTES_MAX
     }
 
     fn drop_cache(&self) -> BoxFuture<'_, io::Result<()>> {
@@ -485,7 +415,7 @@ mod tests {
     async fn cache_is_dropped_after_much_traffic_and_no_row_is_lost() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let store = SledStore::open(directory.path(), Duration::from_secs(3_600)).expect("sled opens");
-        let checkpoints_until_due = || (1..=20).find(|_| store.lock().traffic.has_subsided());
+        let checkpoints_until_due = || (1..=20).find(|_| store.lock().traffic.is_worth_dropping(false));
         let write = async |key: u8, len| {
             store.write("g1.0", vec![(vec![key], Some(vec![key; len]))]).await.expect("the disk is good");
         };
@@ -502,5 +432,16 @@ mod tests {
         let lens: Vec<_> = rows.iter().map(|(_, value)| value.len()).collect();
         assert_eq!(lens, [100, DROPPED_BYTES_MIN, 100]);
         assert!(checkpoints_until_due().is_some(), "reading fills the cache too");
+    }
+
+    #[test]
+    fn node_that_is_low_on_memory_does_not_wait_for_a_quiet_moment() {
+        let mut traffic = Traffic::default();
+        assert!(!traffic.is_worth_dropping(true), "the cache is empty");
+        let answers = [false, true].map(|is_memory_low| {
+            traffic.record(1, DROPPED_BYTES_MIN);
+            traffic.is_worth_dropping(is_memory_low)
+        });
+        assert_eq!(answers, [false, true]);
     }
 }
