@@ -1,6 +1,6 @@
 //! Rebuilds the replicas of dead nodes, cancels moves to failing nodes, and frees planned groups that have lost their quorum.
 
-use super::view::{ObservedGroup, View};
+use super::view::{ObservedGroup, ObservedNode, View};
 use crate::types::NodeId;
 use std::collections::BTreeSet;
 use vestibule_cluster::placement::Voters;
@@ -39,11 +39,12 @@ pub(super) fn replace_dead_voters(view: &View, moves_max: usize) -> Voters {
 }
 
 /// Cancels the moves whose new voter is silent or has a full disk, if the group is as well off where it is. Such a move
-/// might never end, and would keep others from starting. A slow node is no reason: receiving a replica can slow it.
+/// might never end, and would keep others from starting. Receiving a replica can slow or stall a node, so slowness is no
+/// reason, and silence only once it has lasted for the delay of balancing.
 pub(super) fn cancel_moves(view: &View) -> Voters {
     let active = view.active();
-    let is_failing =
-        |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.is_disk_full || !(it.is_reachable || it.is_heard));
+    let stays_silent = |node: &ObservedNode| view.may_balance && !node.is_reachable && !node.is_heard;
+    let is_failing = |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.is_disk_full || stays_silent(it));
     let cancel = |(id, group): (&GroupId, &ObservedGroup)| {
         let led = group.leader_view.as_ref()?;
         let is_well =

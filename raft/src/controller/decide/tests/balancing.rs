@@ -143,6 +143,10 @@ fn move_to_a_failing_node_is_cancelled_unless_the_group_needs_it() {
     assert!(is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_disk_full = true)));
     assert!(is_cancelled(|nodes| _ = nodes.entry(4).and_modify(|node| node.is_reachable = false)));
     assert!(!is_cancelled(|nodes| nodes.range_mut(3..).for_each(|(_, node)| node.is_reachable = false)));
+
+    let mut stalled = View { may_balance: false, ..moving };
+    stalled.nodes.entry(4).and_modify(|node| node.is_reachable = false);
+    assert!(!steps(&stalled).iter().any(|step| matches!(step, Step::Place { .. })), "it has only just fallen silent");
 }
 
 #[test]
