@@ -115,8 +115,9 @@ impl Nodes {
 
     /// Starts a cluster whose nodes end with the calling thread, even if this process is killed while they are suspended.
     /// Needs `setpriv` from util-linux.
-    pub(crate) fn tied_to_this_process(groups: u32) -> Self {
+    pub(crate) fn tied_to_this_process(groups: u32, options: Vec<String>) -> Self {
         let mut nodes = Self::prepare(groups, &[]);
+        nodes.options = options;
         nodes.is_tied = true;
         (1..=NODES).for_each(|id| nodes.run(id));
         nodes

@@ -149,7 +149,7 @@ impl Plateau {
         let Self { own_cores, host_cores, host_cores_max, commands_per_entry, leader_changes, lag, .. } = self;
         let node_cores: f64 = self.nodes.iter().map(|node| node.cores).sum();
         println!(
-            "The host uses {host_cores:.2} of {host_cores_max} cores: the nodes {node_cores:.2}, and the generator with the limiter {own_cores:.2}."
+            "The host uses {host_cores:.2} of {host_cores_max} cores: these nodes {node_cores:.2}, and the generator with the limiter {own_cores:.2}."
         );
         println!(
             "An entry has {commands_per_entry:.0} commands, {leader_changes} groups changed their leader, and a follower lacks up to {lag} entries."

@@ -1,7 +1,6 @@
-//! Buyers who hold and release seats without a pause, and a sample of their progress for every second.
+//! Buyers who hold and release seats, and a sample of their progress for every second.
 
 use crate::buyers::Buyer;
-use crate::chart::Series;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
@@ -23,6 +22,8 @@ struct State {
     /// One entry for each second since the load began.
     seconds: Vec<Second>,
     answered: u64,
+    /// All buyers send their next request at a multiple of this. Zero means at once.
+    interval: Duration,
     is_finished: bool,
 }
 
@@ -40,12 +41,22 @@ pub(super) struct Summary {
     pub(super) answered: u64,
     pub(super) failures: Vec<ProposeError>,
     pub(super) longest_wait: Duration,
-    pub(super) series: Vec<Series>,
+    /// For each second, the requests that were answered, and the longest wait in milliseconds.
+    pub(super) rates: Vec<(Duration, f64)>,
+    pub(super) waits: Vec<(Duration, f64)>,
 }
 
 impl Log {
     fn lock(&self) -> MutexGuard<'_, State> {
         self.state.lock().expect("no holder of this lock panics")
+    }
+
+    async fn wait_for_turn(&self) {
+        let interval = self.lock().interval;
+        if !interval.is_zero() {
+            let turn = self.begun.elapsed().div_duration_f64(interval).ceil();
+            tokio::time::sleep_until((self.begun + interval.mul_f64(turn)).into()).await;
+        }
     }
 
     fn record(&self, wait: Duration) {
@@ -64,8 +75,10 @@ impl Log {
 /// A buyer stops at the first failure, because the seat may then stay held.
 async fn buy(buyer: Buyer, log: Arc<Log>) -> Result<(), ProposeError> {
     while !log.lock().is_finished {
+        log.wait_for_turn().await;
         let (hold, wait) = buyer.hold().await?;
         log.record(wait);
+        log.wait_for_turn().await;
         log.record(buyer.release(hold).await?);
     }
     Ok(())
@@ -76,6 +89,11 @@ impl Traffic {
         let log = Arc::new(Log { begun: Instant::now(), state: Mutex::default() });
         let buyers = buyers.into_iter().map(|buyer| buy(buyer, log.clone())).collect();
         Self { log, buyers }
+    }
+
+    /// Makes each buyer send one request in each `interval`, or without a pause if that is zero.
+    pub(super) fn set_interval(&self, interval: Duration) {
+        self.log.lock().interval = interval;
     }
 
     pub(super) fn elapsed(&self) -> Duration {
@@ -93,19 +111,17 @@ impl Traffic {
         self.log.lock().is_finished = true;
         let failures = self.buyers.join_all().await.into_iter().filter_map(Result::err).collect();
         let state = self.log.lock();
-        let series = |name, height, value: fn(&Second) -> f64| {
+        let series = |value: fn(&Second) -> f64| {
             let ends = (1..=length.as_secs()).map(Duration::from_secs);
-            Series { name, height, points: ends.zip(state.seconds.iter().map(value)).collect() }
+            ends.zip(state.seconds.iter().map(value)).collect()
         };
         Summary {
             length,
             answered: state.answered,
             failures,
             longest_wait: state.seconds.iter().map(|second| second.longest_wait).max().unwrap_or_default(),
-            series: vec![
-                series("Holds and releases a second", 220.0, |second| f64::from(second.answered)),
-                series("Longest wait, ms", 54.0, |second| second.longest_wait.as_secs_f64() * 1_000.0),
-            ],
+            rates: series(|second| f64::from(second.answered)),
+            waits: series(|second| second.longest_wait.as_secs_f64() * 1_000.0),
         }
     }
 }
