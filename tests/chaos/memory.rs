@@ -2,60 +2,64 @@
 
 use crate::buyers::Crowd;
 use crate::membership::voter_group_count;
-use crate::support::{Cluster, GROUPS, Origin, eventually, group_of, http_request, run_serially};
+use crate::support::{Cluster, Origin, PROGRAM, eventually, http_request, run_serially, vestibule};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::time::{Duration, Instant};
 
-const MEMORY_MIB: u64 = 112;
-/// Publishing stops at 80% of the limit, and resumes below 75%.
-const FILLED_PERCENT: u64 = 85;
-const CODES_PER_BATCH: usize = 10_000;
-/// A sale takes no more codes.
-const BATCHES_MAX: usize = 200;
+/// The nodes get a limit of which they use this much. Publishing stops at 80%, and resumes below 75%.
+const FILLED_PERCENT: u64 = 87;
+const SHARDS: u64 = 12;
+/// A shard keeps one copy of each seating plan that it sells, so every further stadium adds to each shard.
+const STADIUM_SEATS: usize = 50_000;
+const HALL_SEATS: usize = 1_000;
+/// These take about 350 MiB, so that a node's buffers and caches do not decide the outcome.
+const STADIUMS: usize = 10;
+/// A node has freed what it needed for starting once its memory has not fallen for this long.
+const SETTLED_AFTER: Duration = Duration::from_secs(20);
 /// A node needs extra memory for some seconds after its start, so only this many refusals in a row show that it is full.
 const REFUSALS_MIN: usize = 20;
 /// A node that sends or receives a shard can take a minute to return the memory that it needed for that.
 const RELIEF_TIMEOUT: Duration = Duration::from_secs(240);
-/// Every attempt that succeeds adds a performance, so the attempts are spaced.
-const PUBLISH_INTERVAL: Duration = Duration::from_millis(500);
+/// Every attempt that succeeds adds a performance, and a status takes processor time, so both are spaced.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// An organiser who publishes performances of one event.
 struct Organiser {
     token: String,
     event: Value,
-    venue: Value,
+    /// A small venue, whose performances take hardly any memory.
+    hall: Value,
     attempts: i64,
 }
 
-/// A sale, and the access codes that it has acknowledged.
+/// A performance in a stadium.
 struct Sale {
     showtime: String,
-    /// One code of each batch.
-    samples: Vec<String>,
+    seats: usize,
 }
 
 impl Organiser {
     fn new(cluster: &Cluster) -> Self {
         let token = cluster.token();
         let event = cluster.call(&token, "POST", "/events", &json!({"title": "Concert"}))["eventId"].take();
-        let areas = json!([{"name": "Floor", "capacity": 100, "category": "A"}]);
-        let hall = json!({"name": "Hall", "city": "Ulm", "country": "DE", "timeZone": "UTC", "areas": areas});
-        let venue = cluster.call(&token, "POST", "/venues", &hall)["venueId"].take();
-        Self { token, event, venue, attempts: 0 }
+        let hall = create_venue(cluster, &token, HALL_SEATS);
+        Self { token, event, hall, attempts: 0 }
     }
 
     /// Publishes a performance and returns its id, or `None` if the answer is `short_of_memory`.
-    fn publish(&mut self, cluster: &Cluster) -> Option<String> {
+    fn publish(&mut self, cluster: &Cluster, venue: &Value) -> Option<String> {
         self.attempts += 1;
         let starts_at = Timestamp::now() + SignedDuration::from_hours(30 * 24 + 6 * self.attempts);
+        let price = json!({"amount": 5_000, "currency": "EUR"});
         let body = json!({
             "eventId": self.event,
-            "venueId": self.venue,
+            "venueId": venue,
             "startsAt": starts_at.strftime("%FT%TZ").to_string(),
-            "prices": {"A": {"amount": 5_000, "currency": "EUR"}},
-            "sale": {"method": "fifo", "opensAt": null},
+            "prices": {"Premium": price, "Floor": price, "Lower": price, "Upper": price},
+            "sale": {"method": "passthrough", "opensAt": Timestamp::now().strftime("%FT%TZ").to_string()},
         });
         let head = format!(
             "POST /api/v1/showtimes HTTP/1.1\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\n\
@@ -76,54 +80,44 @@ impl Organiser {
 
     /// Tries to publish once, and pauses after a refusal.
     fn is_refused(&mut self, cluster: &Cluster) -> bool {
-        let is_refused = self.publish(cluster).is_none();
+        let is_refused = self.publish(cluster, &self.hall.clone()).is_none();
         if is_refused {
-            std::thread::sleep(PUBLISH_INTERVAL);
+            std::thread::sleep(POLL_INTERVAL);
         }
         is_refused
     }
 
-    /// Adds access codes to one sale in each shard, in turn, until an empty node and the groups' data make [`FILLED_PERCENT`].
-    /// The memory in use would not tell when to stop, because it includes the cache of the rows just written.
+    /// Publishes as many performances in each stadium as there are shards.
     fn fill(&mut self, cluster: &Cluster) -> Vec<Sale> {
-        let mut by_group = BTreeMap::new();
-        eventually("every shard has a sale", || {
-            let showtime = self.publish(cluster).expect("an empty cluster has enough memory");
-            by_group.insert(group_of(&showtime), Sale { showtime, samples: Vec::new() });
-            (by_group.len() as u64 == GROUPS).then_some(())
-        });
-        let mut sales: Vec<Sale> = by_group.into_values().collect();
-        let empty_mib = memory_mib(cluster).into_values().min().expect("a node answers");
-        for _ in 0..BATCHES_MAX {
-            for sale in &mut sales {
-                let added = cluster.call(&self.token, "POST", &sale.codes_path(), &json!({"count": CODES_PER_BATCH}));
-                sale.samples.push(added["codes"][0].as_str().expect("a code").to_owned());
-            }
-            if empty_mib + data_mib(cluster) >= MEMORY_MIB * FILLED_PERCENT / 100 {
-                return sales;
+        let mut sales = Vec::new();
+        for seats in STADIUM_SEATS..STADIUM_SEATS + STADIUMS {
+            let stadium = create_venue(cluster, &self.token, seats);
+            for _ in 0..SHARDS {
+                let showtime = self.publish(cluster, &stadium).expect("the nodes have no limit yet");
+                sales.push(Sale { showtime, seats });
             }
         }
-        panic!("all codes together take only {} MiB", data_mib(cluster));
+        sales
     }
 }
 
 impl Sale {
-    fn codes_path(&self) -> String {
-        format!("/showtimes/{}/invitation-codes", self.showtime)
+    /// Checks that the shard still has the performance, by holding its best seat.
+    fn check(&self, cluster: &Cluster, buyer: &str) {
+        let path = format!("/showtimes/{}", self.showtime);
+        assert_eq!(cluster.call(buyer, "GET", &path, &Value::Null)["seats"], self.seats);
+        let hold = cluster.call(buyer, "POST", &format!("{path}/holds"), &json!({"best": {"quantity": 1}}));
+        assert!(hold["holdId"].is_string(), "{hold}");
     }
+}
 
-    fn code_count(&self) -> usize {
-        self.samples.len() * CODES_PER_BATCH
-    }
-
-    fn check(&self, cluster: &Cluster, token: &str) {
-        let path = self.codes_path();
-        assert_eq!(cluster.call(token, "GET", &path, &Value::Null)["total"], self.code_count(), "{path}");
-        for code in &self.samples {
-            let found = cluster.call(token, "GET", &format!("{path}/lookup?code={code}"), &Value::Null);
-            assert_eq!(found["state"], "unused", "{code}");
-        }
-    }
+/// Creates a venue with the sample plan of an arena, and returns its id.
+fn create_venue(cluster: &Cluster, token: &str, seats: usize) -> Value {
+    let output = vestibule(&["plan", "arena", "--seats", &seats.to_string()]).output().expect("the binary runs");
+    let plan: Value = serde_json::from_slice(&output.stdout).expect("a plan is JSON");
+    let name = format!("Arena for {seats}");
+    let venue = json!({"name": name, "city": "Ulm", "country": "DE", "timeZone": "UTC", "plan": plan});
+    cluster.call(token, "POST", "/venues", &venue)["venueId"].take()
 }
 
 /// The memory that each node uses, by its id.
@@ -132,32 +126,44 @@ fn memory_mib(cluster: &Cluster) -> BTreeMap<u64, u64> {
     cluster.status().iter().filter_map(used).collect()
 }
 
-/// The most memory that the replicas of one node take, by their own estimate.
-fn data_mib(cluster: &Cluster) -> u64 {
-    let of_node = |node: &Value| {
-        let groups = node["groups"].as_array().expect("a report has groups");
-        groups.iter().map(|group| group["memoryBytes"].as_u64().expect("a number")).sum::<u64>()
-    };
-    cluster.status().iter().map(of_node).max().unwrap_or(0) >> 20
+fn restart(cluster: &mut Cluster, id: usize) {
+    cluster.stop_node(id);
+    cluster.start_node(id);
+    cluster.wait_until_caught_up(id);
+}
+
+/// The memory that a node needs for its data, measured after a restart.
+fn needed_mib(cluster: &mut Cluster) -> u64 {
+    restart(cluster, 1);
+    let mut lowest = u64::MAX;
+    let mut fell_at = Instant::now();
+    eventually("the node's memory settles", || {
+        std::thread::sleep(POLL_INTERVAL);
+        let used = *memory_mib(cluster).get(&1)?;
+        if used + 2 < lowest {
+            lowest = used;
+            fell_at = Instant::now();
+        }
+        (fell_at.elapsed() >= SETTLED_AFTER).then_some(lowest)
+    })
 }
 
 #[test]
 fn full_cluster_publishes_again_after_nodes_are_added() {
     let _turn = run_serially();
-    let mut cluster = Cluster::start(3, 1);
+    let mut cluster = Cluster::start_with_groups(Path::new(PROGRAM), 3, 1, SHARDS);
     let mut organiser = Organiser::new(&cluster);
     let sales = organiser.fill(&cluster);
     let arena = cluster.sell_arena(&organiser.token, 20_000);
-    // The limit comes last, because a node that is filled this fast needs several times as much for a minute.
-    cluster.use_node_args(&["--memory-mib", &MEMORY_MIB.to_string()]);
-    for id in 1..=3 {
-        cluster.stop_node(id);
-        cluster.start_node(id);
-        cluster.wait_until_caught_up(id);
-    }
+    let limit_mib = needed_mib(&mut cluster) * 100 / FILLED_PERCENT;
+    cluster.use_node_args(&["--memory-mib", &limit_mib.to_string()]);
+    (1..=3).for_each(|id| restart(&mut cluster, id));
     eventually("publishing stays refused", || (0..REFUSALS_MIN).all(|_| organiser.is_refused(&cluster)).then_some(()));
-    let codes: usize = sales.iter().map(Sale::code_count).sum();
-    eprintln!("{codes} codes stop publishing; the nodes use {:?} of {MEMORY_MIB} MiB", memory_mib(&cluster));
+    eprintln!(
+        "{} stadium dates stop publishing; the nodes use {:?} of {limit_mib} MiB",
+        sales.len(),
+        memory_mib(&cluster)
+    );
 
     let crowd = Crowd::start(&cluster, &arena);
     let began = Instant::now();
@@ -179,5 +185,7 @@ fn full_cluster_publishes_again_after_nodes_are_added() {
     });
     eprintln!("after {:.1?} all nodes have shards, and use {:?} MiB", began.elapsed(), memory_mib(&cluster));
     crowd.finish().check(&cluster);
-    sales.iter().for_each(|sale| sale.check(&cluster, &organiser.token));
+    let guest = cluster.call(&organiser.token, "POST", "/auth/guest", &Value::Null);
+    let buyer = guest["accessToken"].as_str().expect("a token");
+    sales.iter().for_each(|sale| sale.check(&cluster, buyer));
 }
