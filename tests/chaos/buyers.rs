@@ -166,9 +166,15 @@ async fn buy(shared: Arc<SharedState>) -> Vec<Purchase> {
             order = Some((placed, steps > 1));
         }
         purchases.push(Purchase { guest, hold, order });
-        tokio::time::sleep(PAUSE).await;
+        tokio::time::sleep(pause_after(number, shared.seats.len())).await;
     }
     purchases
+}
+
+/// The pause after buying this seat. Buyers slow down in the last quarter, so that the seats outlast a slow run.
+fn pause_after(number: usize, seats: usize) -> Duration {
+    let scarcity = seats as f64 / 4.0 / (seats - number) as f64;
+    PAUSE.mul_f64(scarcity.max(1.0).powi(4))
 }
 
 /// Retries a call until it gets a response, which must not be a refusal.
