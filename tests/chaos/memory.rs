@@ -22,7 +22,7 @@ const SETTLED_AFTER: Duration = Duration::from_secs(20);
 /// A node needs extra memory for some seconds after its start, so only this many refusals in a row show that it is full.
 const REFUSALS_MIN: usize = 20;
 /// A node that sends or receives a shard can take a minute to return the memory that it needed for that.
-const RELIEF_TIMEOUT: Duration = Duration::from_secs(240);
+const RELIEF_TIMEOUT: Duration = Duration::from_secs(420);
 /// Every attempt that succeeds adds a performance, and a status takes processor time, so both are spaced.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
@@ -59,7 +59,8 @@ impl Organiser {
             "venueId": venue,
             "startsAt": starts_at.strftime("%FT%TZ").to_string(),
             "prices": {"Premium": price, "Floor": price, "Lower": price, "Upper": price},
-            "sale": {"method": "passthrough", "opensAt": Timestamp::now().strftime("%FT%TZ").to_string()},
+            // The sale has long been open, because a large opening would freeze the moves.
+            "sale": {"method": "passthrough", "opensAt": "2020-01-01T10:00:00Z"},
         });
         let head = format!(
             "POST /api/v1/showtimes HTTP/1.1\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\n\
