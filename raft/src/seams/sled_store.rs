@@ -4,8 +4,8 @@
 //! Trees are cleared, never dropped, because sled's recovery takes dropped trees for damage. The files are checked
 //! before sled opens them ([`sled_files`]), because opening good files can also take minutes.
 //!
-//! sled's cache keeps hundreds of leaves however large they are, so the database is closed and opened again in a quiet
-//! moment after much traffic, or when the node is low on memory.
+//! sled's cache keeps every leaf that was written, and hundreds of others however large they are. So the database is
+//! closed and opened again in a quiet moment after much traffic, or when the node is low on memory.
 
 use crate::seams::is_damage;
 use crate::seams::sled_files;

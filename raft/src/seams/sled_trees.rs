@@ -1,12 +1,10 @@
-//! The trees of an open sled database, used so that its cache keeps to its size.
+//! The trees of an open sled database, used so that reading does not fill its cache.
 //!
 //! sled evicts only leaves whose use it has noted. Each tree handle notes uses in batches of 32, and forgets the rest when
-//! it is dropped, as the handle inside an iterator soon is. sled also forgets a leaf that is due for eviction but has not
-//! been flushed. Either way the leaf stays in memory for good. So the handles are kept, and rows are looked up once more
-//! through them after a scan or a flush.
+//! it is dropped, as the handle inside an iterator soon is. Those leaves would stay in memory for good. So the handles are
+//! kept, and a scan looks some rows up once more through them. A leaf that was written stays until the database is closed.
 
 use crate::seams::{StoredChanges, StoredRows};
-use sled::InlineArray;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::io;
@@ -27,15 +25,12 @@ const COMPRESSION_LEVEL: i32 = -20;
 /// when dropped, swallow any error, and make the next flush hang.
 const FLUSH_EVERY_MS: usize = usize::MAX;
 
+type Tree = sled::Tree<LEAF_FANOUT>;
+
 /// An open database. Each namespace has a tree.
 pub(super) struct SledTrees {
     trees: BTreeMap<String, Tree>,
     db: sled::Db<LEAF_FANOUT>,
-}
-
-struct Tree {
-    handle: sled::Tree<LEAF_FANOUT>,
-    unflushed_keys: Vec<InlineArray>,
 }
 
 impl SledTrees {
@@ -54,25 +49,23 @@ impl SledTrees {
         self.db.export().into_iter().filter_map(|(_, name, _)| String::from_utf8(name).ok()).collect()
     }
 
-    fn find(&mut self, namespace: &str) -> io::Result<Option<&mut Tree>> {
+    fn find(&mut self, namespace: &str) -> io::Result<Option<&Tree>> {
         if !self.trees.contains_key(namespace) && self.db.contains_tree(namespace)? {
             return self.open_tree(namespace).map(Some);
         }
-        Ok(self.trees.get_mut(namespace))
+        Ok(self.trees.get(namespace))
     }
 
-    fn open_tree(&mut self, namespace: &str) -> io::Result<&mut Tree> {
+    fn open_tree(&mut self, namespace: &str) -> io::Result<&Tree> {
         Ok(match self.trees.entry(namespace.to_owned()) {
             Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => {
-                new.insert(Tree { handle: self.db.open_tree(namespace)?, unflushed_keys: Vec::new() })
-            }
+            Entry::Vacant(new) => new.insert(self.db.open_tree(namespace)?),
         })
     }
 
     pub(super) fn get(&mut self, namespace: &str, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
         let Some(tree) = self.find(namespace)? else { return Ok(None) };
-        Ok(tree.handle.get(key)?.map(|value| value.to_vec()))
+        Ok(tree.get(key)?.map(|value| value.to_vec()))
     }
 
     /// The rows after a key, up to the one that reaches `bytes_max`.
@@ -81,10 +74,10 @@ impl SledTrees {
         let Some(tree) = self.find(namespace)? else { return Ok(rows) };
         let from = after.map_or(Bound::Unbounded, Bound::Excluded);
         let mut bytes = 0;
-        for row in tree.handle.range::<&[u8], _>((from, Bound::Unbounded)) {
+        for row in tree.range::<&[u8], _>((from, Bound::Unbounded)) {
             let (key, value) = row?;
             if rows.len() % SCAN_SAMPLE_STEP == 0 {
-                tree.handle.contains_key(&key)?;
+                tree.contains_key(&key)?;
             }
             bytes += key.len() + value.len();
             rows.push((key.to_vec(), value.to_vec()));
@@ -100,25 +93,17 @@ impl SledTrees {
         let tree = self.open_tree(namespace)?;
         let mut batch = sled::Batch::default();
         for (key, value) in changes {
-            let key = InlineArray::from(key);
-            tree.unflushed_keys.push(key.clone());
             match value {
                 Some(value) => batch.insert(key, value),
                 None => batch.remove(key),
             }
         }
-        tree.handle.apply_batch(batch)
+        tree.apply_batch(batch)
     }
 
     /// Returns the number of leaves that were written.
     pub(super) fn flush(&mut self) -> io::Result<u64> {
-        let flushed = self.db.flush()?;
-        for tree in self.trees.values_mut() {
-            for key in std::mem::take(&mut tree.unflushed_keys) {
-                tree.handle.contains_key(key)?;
-            }
-        }
-        Ok(flushed.objects_flushed)
+        Ok(self.db.flush()?.objects_flushed)
     }
 }
 
@@ -140,18 +125,20 @@ mod tests {
     }
 
     #[test]
-    fn written_and_scanned_rows_leave_the_cache() {
+    fn scanned_rows_leave_the_cache() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let mut trees = SledTrees::open(directory.path()).expect("sled opens");
         let rows = (0..ROWS).map(|key| (key.to_be_bytes().to_vec(), Some(vec![7; VALUE_LEN])));
         trees.write("g1.0", rows.collect()).expect("the disk is good");
         trees.flush().expect("the disk is good");
-        assert!(cached_percent(&mut trees) < 25, "after writing");
+        drop(trees);
+        let mut trees = SledTrees::open(directory.path()).expect("sled opens again");
 
         let mut after = None;
         while let Some((last, _)) = trees.scan("g1.0", after.as_deref(), 256 << 10).expect("the disk is good").pop() {
             after = Some(last);
         }
-        assert!(cached_percent(&mut trees) < 25, "after scanning");
+        let percent = cached_percent(&mut trees);
+        assert!(percent < 25, "{percent}% of the leaves are still in memory");
     }
 }
