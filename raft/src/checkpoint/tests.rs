@@ -225,6 +225,7 @@ async fn snapshot_sending_is_rate_limited() {
 #[tokio::test(start_paused = true)]
 async fn a_reader_that_is_too_slow_is_disconnected() {
     let world = Fixture::new().await;
+    world.checkpoints.limit_pages(256 << 10);
     world.apply(0..5_000);
     world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
     let reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
