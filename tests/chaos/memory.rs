@@ -15,8 +15,10 @@ const SHARDS: u64 = 12;
 /// A shard keeps one copy of each seating plan that it sells, so every further stadium adds to each shard.
 const STADIUM_SEATS: usize = 50_000;
 const HALL_SEATS: usize = 1_000;
-/// These take about 350 MiB, so that a node's buffers and caches do not decide the outcome.
+/// With these, a node uses about 275 MiB.
 const STADIUMS: usize = 10;
+/// Three would not do: the buffers and caches for the running sale take about 100 MiB on each of its nodes.
+const NODES_ADDED: usize = 6;
 /// A node has freed what it needed for starting once its memory has not fallen for this long.
 const SETTLED_AFTER: Duration = Duration::from_secs(20);
 /// A node needs extra memory for some seconds after its start, so only this many refusals in a row show that it is full.
@@ -168,7 +170,7 @@ fn full_cluster_publishes_again_after_nodes_are_added() {
 
     let crowd = Crowd::start(&cluster, &arena);
     let began = Instant::now();
-    let added = [(); 3].map(|()| cluster.start_another(Origin::Joins));
+    let added = [(); NODES_ADDED].map(|()| cluster.start_another(Origin::Joins));
     let mut printed_at = began;
     while organiser.is_refused(&cluster) {
         assert!(began.elapsed() < RELIEF_TIMEOUT, "publishing is still refused: {}", cluster.try_ctl(&["status"]).1);
