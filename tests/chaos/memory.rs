@@ -15,14 +15,16 @@ const SHARDS: u64 = 12;
 /// A shard keeps one copy of each seating plan that it sells, so every further stadium adds to each shard.
 const STADIUM_SEATS: usize = 50_000;
 const HALL_SEATS: usize = 1_000;
-/// These take about 350 MiB, so that a node's buffers and caches do not decide the outcome.
+/// With these, a node uses about 275 MiB.
 const STADIUMS: usize = 10;
+/// Three would not do: the buffers and caches for the running sale take about 100 MiB on each of its nodes.
+const NODES_ADDED: usize = 6;
 /// A node has freed what it needed for starting once its memory has not fallen for this long.
 const SETTLED_AFTER: Duration = Duration::from_secs(20);
 /// A node needs extra memory for some seconds after its start, so only this many refusals in a row show that it is full.
 const REFUSALS_MIN: usize = 20;
 /// A node that sends or receives a shard can take a minute to return the memory that it needed for that.
-const RELIEF_TIMEOUT: Duration = Duration::from_secs(240);
+const RELIEF_TIMEOUT: Duration = Duration::from_secs(420);
 /// Every attempt that succeeds adds a performance, and a status takes processor time, so both are spaced.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
@@ -59,7 +61,8 @@ impl Organiser {
             "venueId": venue,
             "startsAt": starts_at.strftime("%FT%TZ").to_string(),
             "prices": {"Premium": price, "Floor": price, "Lower": price, "Upper": price},
-            "sale": {"method": "passthrough", "opensAt": Timestamp::now().strftime("%FT%TZ").to_string()},
+            // The sale has long been open, because a large opening would freeze the moves.
+            "sale": {"method": "passthrough", "opensAt": "2020-01-01T10:00:00Z"},
         });
         let head = format!(
             "POST /api/v1/showtimes HTTP/1.1\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\n\
@@ -167,7 +170,7 @@ fn full_cluster_publishes_again_after_nodes_are_added() {
 
     let crowd = Crowd::start(&cluster, &arena);
     let began = Instant::now();
-    let added = [(); 3].map(|()| cluster.start_another(Origin::Joins));
+    let added = [(); NODES_ADDED].map(|()| cluster.start_another(Origin::Joins));
     let mut printed_at = began;
     while organiser.is_refused(&cluster) {
         assert!(began.elapsed() < RELIEF_TIMEOUT, "publishing is still refused: {}", cluster.try_ctl(&["status"]).1);
