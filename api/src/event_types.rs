@@ -47,8 +47,6 @@ const EVENT_TYPES: &[&str] = &[
     "orders.voided",
     "orders.exchanged",
     "showtimes.restored",
-    "buyers.excluded",
-    "buyers.readmitted",
 ];
 
 /// The event types that an organisation can receive.

@@ -5,7 +5,6 @@
 //! below, so requests can be routed by id.
 
 mod queue;
-mod reference;
 mod tour;
 
 pub use queue::QueueId;

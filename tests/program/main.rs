@@ -34,5 +34,4 @@ mod released_data;
 mod restore;
 mod status;
 mod tls;
-mod touts;
 mod verify_data;

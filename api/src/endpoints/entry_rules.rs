@@ -45,13 +45,7 @@ endpoints!(
         .takes(|| json!({"code": "7Q2M-X9AB-CDEF"}))
         .or_no_body()
         .returns_empty(204, "The buyer may enter the sale")
-        .errors(&[
-            Code::Excluded,
-            Code::NotEligible,
-            Code::NoSuchInvitationCode,
-            Code::AlreadyUsed,
-            Code::SharedCodeUsedUp,
-        ])
+        .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed, Code::SharedCodeUsedUp])
         .errors(&[Code::TooManyTries, Code::ProofOfWorkRequired]);
 
     /// Returns a proof-of-work challenge (ALTCHA version 2).

@@ -53,7 +53,6 @@ endpoints!(
             Code::NoPaymentProvider,
             Code::WrongQueueState,
             Code::ShowtimeCanceled,
-            Code::Excluded,
             Code::AddressLimit,
             Code::SharedCodeUsedUp,
             Code::AmountChanged,

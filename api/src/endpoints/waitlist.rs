@@ -42,7 +42,6 @@ endpoints!(
                 Code::SaleRejects,
                 Code::WrongQueueState,
                 Code::ShowtimeCanceled,
-                Code::Excluded,
                 Code::NotEligible,
                 Code::NotRelayed,
                 Code::NoSuchEntry,

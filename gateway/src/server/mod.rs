@@ -18,7 +18,6 @@ mod header_limits;
 mod identity;
 mod load_shed;
 mod organisations;
-mod origins;
 mod protocols;
 mod rate_limit;
 mod rehearsal;

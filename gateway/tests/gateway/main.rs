@@ -23,7 +23,6 @@ mod payments;
 mod pricing;
 mod queue;
 mod receipts;
-mod review;
 mod rooms;
 mod sales;
 mod server;

@@ -20,7 +20,6 @@ const fn key_of(ending: EntryEnding) -> &'static str {
         EntryEnding::Canceled => "canceled",
         EntryEnding::OverLimit => "limit",
         EntryEnding::Revoked => "revoked",
-        EntryEnding::Excluded => "excluded",
     }
 }
 

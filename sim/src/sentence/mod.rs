@@ -133,9 +133,6 @@ pub(crate) enum Trigger {
     Charged,
     TicketsIssued,
     Refunded,
-    ExclusionBegins,
-    ExclusionRefunds,
-    ExclusionUndone,
     LeaderElected,
     CrashPointReached,
 }

@@ -20,8 +20,6 @@ mod check_in;
 mod cluster;
 #[path = "counter.rs"]
 mod counter;
-#[path = "exclusion.rs"]
-mod exclusion;
 #[path = "identity.rs"]
 mod identity;
 #[path = "lists.rs"]
@@ -48,8 +46,6 @@ mod readiness;
 mod receipts;
 #[path = "reports.rs"]
 mod reports;
-#[path = "review.rs"]
-mod review;
 #[path = "room_exit.rs"]
 mod room_exit;
 #[path = "rooms.rs"]
@@ -215,9 +211,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     tours::add_all(&mut samples);
     supply::add_all(&mut samples);
     ballots::add_all(&mut samples);
-    exclusion::add_all(&mut samples);
     readiness::add_all(&mut samples);
-    review::add_all(&mut samples);
     samples
 }
 

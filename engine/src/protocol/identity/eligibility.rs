@@ -254,6 +254,4 @@ pub enum IdentityAnswer {
     AccessCode(Option<Box<AccessCodeView>>),
     /// The shared code.
     SharedCode(SharedCodeView),
-    /// For each account in turn, its confirmed address.
-    ConfirmedAddresses(Vec<Option<String>>),
 }

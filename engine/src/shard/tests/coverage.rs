@@ -11,10 +11,7 @@ use crate::testing::precedence::name_of;
 use crate::testing::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 34] = [
-    include_str!("review.rs"),
-    include_str!("exclusions.rs"),
-    include_str!("support.rs"),
+const TRANSCRIPTS: [&str; 31] = [
     include_str!("supply.rs"),
     include_str!("settings.rs"),
     include_str!("tours.rs"),
