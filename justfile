@@ -315,6 +315,14 @@ bench-million *options:
 bench-ballot *options:
     {{cluster_bench}} ballot {{options}}
 
+# The memory that the signals of review add to each of 14 million entrants, or of another number.
+bench-signals *entrants:
+    cargo bench --locked -p vestibule-benches --bench engine_footprint -- signals {{entrants}}
+
+# The latency of holds while 100,000 of a million places are excluded, against the latency before.
+bench-exclusion *options:
+    {{cluster_bench}} exclusion {{options}}
+
 # Sign-ins a second for a core, and what a flood of them costs the queue.
 bench-sign-ins *options:
     {{cluster_bench}} sign-ins {{options}}

@@ -57,6 +57,7 @@ codes! {
     403 WrongOrganisation "wrong_organisation" "The resource belongs to another organisation.";
     403 SignInAgain "sign_in_again" "Requires a sign-in within the last ten minutes, with a second factor if set up.";
     403 NotEligible "not_eligible" "This sale is restricted. Its `entry` resource lists the requirements.";
+    403 Excluded "excluded" "The organiser has excluded this buyer, or this address, access code or sign-in, from the tour.";
     403 NoSuchInvitationCode "no_such_invitation_code" "The sale has no such invitation code.";
     403 OtherAddress "other_address" "The link is for an email address that the account has not confirmed.";
     403 OrganisationClosed "organisation_closed" "The organisation is closed.";
@@ -75,6 +76,7 @@ codes! {
     404 NoSuchVenue "no_such_venue" "There is no such venue.";
     404 NoSuchEvent "no_such_event" "There is no such event.";
     404 NoSuchEntry "no_such_entry" "There is no such waitlist entry.";
+    404 NoSuchExclusion "no_such_exclusion" "There is no such exclusion.";
     404 NoSuchPass "no_such_pass" "The order has no such pass or transfer.";
     404 NoSuchUser "no_such_user" "There is no such user.";
     404 NoSuchKey "no_such_key" "There is no such API key.";
@@ -138,6 +140,7 @@ codes! {
     409 AreaFull "area_full" "The area has only `available` places left.";
     409 CapReached "cap_reached" "The round's cap leaves only `available` more places on this date. A later round may sell the rest.";
     409 SeatsPromised "seats_promised" "Only `available` more places can be held, because the winners of a ballot still need the others.";
+    409 TurnNotRestorable "turn_not_restorable" "The place cannot get its turn back. `obstacle` says why.";
     409 HoldHasOrder "hold_has_order" "The hold already has an order.";
     409 HoldTotalReached "hold_total_reached" "The hold cannot be extended any further.";
     409 WrongOrderState "wrong_order_state" "Not allowed in the order's current state, given in `state`.";

@@ -47,6 +47,8 @@ const EVENT_TYPES: &[&str] = &[
     "orders.voided",
     "orders.exchanged",
     "showtimes.restored",
+    "buyers.excluded",
+    "buyers.readmitted",
 ];
 
 /// The event types that an organisation can receive.

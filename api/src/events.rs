@@ -100,6 +100,9 @@ struct PrivateData {
     entry_id: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     user_id: Option<String>,
+    /// The number of an exclusion in its tour.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    exclusion: Option<u16>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pass_ids: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -323,6 +326,9 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
             let currency = Some(difference.currency.to_string());
             let voided_pass_ids = PrivateData::passes(*order, voided).pass_ids;
             about(PrivateData { voided_pass_ids, amount, currency, ..PrivateData::passes(*order, added) }, None)
+        }
+        Event::BuyerExcluded { exclusion, user } | Event::BuyerReadmitted { exclusion, user } => {
+            about(PrivateData { exclusion: Some(exclusion.0), ..PrivateData::default() }.with_user(*user), None)
         }
         Event::PricesChanged { prices } => {
             let named = map.categories.iter().zip(prices).map(|(category, &price)| (&*category.name, price.into()));

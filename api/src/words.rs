@@ -117,6 +117,68 @@ words! {
         VeryUnlikely = "veryUnlikely",
     }
 
+    /// Something that the members of a group have in common.
+    SignalKind {
+        /// The IPv4 address or IPv6 /48 from which they joined.
+        Network = "network",
+        /// The domain of their account's confirmed address.
+        MailDomain = "mailDomain",
+        /// The card or bank account with which they paid.
+        Card = "card",
+        /// What a CDN said about their request.
+        Label = "label",
+    }
+    /// How far an exclusion has come.
+    ExclusionStage {
+        /// People are being barred, and their places ended.
+        Barring = "barring",
+        /// The delay before refunds runs.
+        Waiting = "waiting",
+        /// Orders are being refunded.
+        Refunding = "refunding",
+        /// All refunds are due or paid.
+        Finished = "finished",
+        /// Everybody is being readmitted.
+        Undoing = "undoing",
+        /// Everybody was readmitted.
+        Undone = "undone",
+    }
+    /// Why a place in a queue has ended.
+    PlaceEnding {
+        /// It was given up before its call.
+        GivenUp = "givenUp",
+        /// It was given up during its turn.
+        TurnGivenUp = "turnGivenUp",
+        /// Its call was not claimed in time.
+        MissedCall = "missedCall",
+        /// The time to choose seats ran out.
+        TimedOut = "timedOut",
+        /// Its turn ended with a purchase.
+        Bought = "bought",
+        /// An exclusion ended it.
+        Excluded = "excluded",
+        /// Its round ended before calling it.
+        RoundEnded = "roundEnded",
+    }
+    /// Why a place cannot get its turn back.
+    TurnObstacle {
+        /// The round has ended.
+        RoundEnded = "roundEnded",
+        /// The place waits, or has its turn now.
+        NotEnded = "notEnded",
+        /// Its owner is excluded.
+        Excluded = "excluded",
+        /// Its owner may no longer take part in the round.
+        NotEligible = "notEligible",
+        /// Its owner has a turn, or waits further ahead.
+        HasBetterPlace = "hasBetterPlace",
+        /// Its owner gave it up, and had another entry in the draw.
+        HadOtherEntry = "hadOtherEntry",
+        /// Its owner has reached the ticket limit.
+        AtLimit = "atLimit",
+        /// Its turn was given back ten times.
+        TooOften = "tooOften",
+    }
     /// The state of a queue ticket.
     TicketState {
         /// The queue has not opened.

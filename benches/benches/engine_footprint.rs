@@ -1,9 +1,11 @@
 //! Engine throughput, tail latency and memory: commands per CPU second, the p99 of finding the best four seats, and the
 //! cost of 10,000,000 waiting buyers (memory per position, opening the draw, calling 100,000 at once).
 //!
-//! Also measures memory per venue seat, showtime seat and order, per past showtime (`old-shows`) and per account
-//! (`accounts`). Prints one line each. Linux only, because it reads the resident set size and CPU time.
+//! Also measures memory per venue seat, showtime seat and order, per past showtime (`old-shows`), per account
+//! (`accounts`) and for an entrant's signals (`signals [ENTRANTS]`). Prints one line each. Linux only, because it reads the
+//! resident set size and CPU time.
 
+use std::num::NonZeroU64;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_engine::*;
@@ -469,7 +471,68 @@ fn accounts() {
     println!("rows: {:.0} bytes an account", bytes as f64 / made as f64);
 }
 
+const TOUR: TourId = TourId::new(GROUP, 1);
+
+/// A tour whose draw has this many entrants. They all send signals, which it stores only if it has review.
+fn tour_with_entrants(entrants: u64, has_review: bool) -> Shard {
+    let mut shard = create(layout(1, 1), Sale::default());
+    let change = |change| ShardCommand::ChangeTour(Box::new(ChangeTour { tour: TOUR, change }));
+    let round =
+        NewRound::new(String::new(), Sale { method: Method::Draw, ..Sale::default() }, Gate::default(), [7; 32]);
+    let setup = vec![
+        ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }),
+        change(TourChange::Create(OrganisationId(1), TourLimit::default(), vec![round])),
+        change(TourChange::SetReview(has_review)),
+    ];
+    apply_commands(&mut shard, 0, setup);
+    let join = |entrant: u64| {
+        let user = UserId(fingerprint(&[&entrant.to_be_bytes()]));
+        let network = *user.0.to_be_bytes().first_chunk().expect("6 is less than 16");
+        let signals = Signals { network, mail_domain: [1; 6], label: *b"good" };
+        ShardCommand::JoinRound(Box::new(JoinRound { showtime: TOUR.first_round(), user, credentials: None, signals }))
+    };
+    for first in (0..entrants).step_by(1_000) {
+        apply_commands(&mut shard, 1 + first / 1_000, (first..entrants.min(first + 1_000)).map(join).collect());
+        shard.drain_dirty();
+    }
+    shard
+}
+
+/// Measures what review adds to each entrant's memory, and how long the engine needs to page out one signal of them all.
+fn signals(entrants: u64) {
+    const ADDED_BYTES_MAX: f64 = 20.0;
+    // No shard is dropped, because reuse of freed memory would hide the growth. The first only warms the allocator up.
+    let _first = tour_with_entrants(100_000, true);
+    let measure = |has_review| {
+        let before = resident();
+        let shard = tour_with_entrants(entrants, has_review);
+        (shard, resident().saturating_sub(before) as f64 / entrants as f64)
+    };
+    let (shard, with) = measure(true);
+    let (_last, without) = measure(false);
+    let added = with - without;
+    println!("memory: {without:.1} bytes for each of {entrants} entrants, and {added:.1} more with signals");
+
+    let started = Instant::now();
+    let mut next = Some(ScanCursor::default());
+    let mut values = 0;
+    while let Some(from) = next {
+        let query = GetSignals { tour: TOUR, kind: SignalKind::Network, filter: SignalFilter::default(), from };
+        let page = shard.ask(query).expect("an answer");
+        values += page.values.len() as u64;
+        next = page.next;
+    }
+    println!("scanned: {values} networks in {:.0?}", started.elapsed());
+    assert_eq!(values, entrants, "every entrant has signals");
+    assert!(added <= ADDED_BYTES_MAX, "signals may add at most {ADDED_BYTES_MAX} bytes");
+}
+
 fn main() {
+    let mut rest = std::env::args().skip_while(|arg| arg != "signals").filter(|arg| arg != "--bench");
+    if rest.next().is_some() {
+        let entrants = rest.next().map(|text| text.parse::<NonZeroU64>().expect("a number of entrants"));
+        return signals(entrants.map_or(14_000_000, NonZeroU64::get));
+    }
     if std::env::args().any(|arg| arg == "accounts") {
         return accounts();
     }

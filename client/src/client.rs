@@ -14,6 +14,7 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use serde::Serialize;
 use std::fmt;
 use std::hash::{BuildHasher, Hasher};
+use std::net::IpAddr;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -53,6 +54,8 @@ pub struct Client<C = HttpConnector> {
     rng: Arc<Mutex<ChaCha8Rng>>,
     /// The value of the `Vestibule-Rehearsal` header.
     rehearsal: Option<HeaderValue>,
+    /// The IP address of the buyer on whose behalf the client calls.
+    forwarded_for: Option<HeaderValue>,
 }
 
 struct Shared<C> {
@@ -66,7 +69,12 @@ struct Shared<C> {
 
 impl<C> Clone for Client<C> {
     fn clone(&self) -> Self {
-        Self { shared: self.shared.clone(), rng: self.rng.clone(), rehearsal: self.rehearsal.clone() }
+        Self {
+            shared: self.shared.clone(),
+            rng: self.rng.clone(),
+            rehearsal: self.rehearsal.clone(),
+            forwarded_for: self.forwarded_for.clone(),
+        }
     }
 }
 
@@ -109,7 +117,12 @@ impl<C: Connector> Client<C> {
             .build(connector);
         let counters = Counters::default();
         let shared = Arc::new(Shared { http, gateways, preferred: AtomicUsize::new(0), settings, counters });
-        Ok(Self { shared, rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))), rehearsal: None })
+        Ok(Self {
+            shared,
+            rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))),
+            rehearsal: None,
+            forwarded_for: None,
+        })
     }
 
     /// A client that shares these connections but has its own random number generator.
@@ -123,6 +136,12 @@ impl<C: Connector> Client<C> {
             .map_err(|_| Error::BadCall("the token has invalid characters".to_owned()))?;
         value.set_sensitive(true);
         Ok(Self { rehearsal: Some(value), ..self })
+    }
+
+    /// A client that calls on behalf of this IP address, as a proxy does. A gateway believes that only from one of its
+    /// trusted proxies, or in a rehearsal.
+    pub fn forwarding_for(self, address: IpAddr) -> Self {
+        Self { forwarded_for: HeaderValue::try_from(address.to_string()).ok(), ..self }
     }
 
     pub(crate) fn is_rehearsing(&self) -> bool {

@@ -37,6 +37,13 @@ pub(crate) struct Bounds {
     pub(crate) transactions_max: usize,
     /// How many draw positions one admission step computes to locate tickets that left before the draw.
     pub(crate) look_ups_per_step: usize,
+    /// The same under [`Rules::shortens_placing_steps`](crate::Rules::shortens_placing_steps).
+    pub(crate) look_ups_per_short_step: usize,
+    /// The number of people whom one step of an exclusion bars, refunds or readmits. This bounds latency.
+    pub(crate) excluded_per_step: usize,
+    /// The number of places that one step of an exclusion, or one page of a query, scans for a group. Eight places count
+    /// as one order or card.
+    pub(crate) places_scanned_max: usize,
     /// The maximum number of waiting entries on a showtime's waitlist.
     pub(crate) waitlist_len_max: usize,
     /// The maximum number of waitlist offers per step. This bounds latency.
@@ -124,6 +131,9 @@ impl Bounds {
         successes_max: 10_000,
         transactions_max: 200,
         look_ups_per_step: 512,
+        look_ups_per_short_step: 128,
+        excluded_per_step: 32,
+        places_scanned_max: 32_768,
         waitlist_len_max: 1_000_000,
         offers_per_step: 64,
         ended_per_step: 1_024,
@@ -174,6 +184,9 @@ impl Bounds {
         successes_max: 250,
         transactions_max: 5,
         look_ups_per_step: 4,
+        look_ups_per_short_step: 4,
+        excluded_per_step: 2,
+        places_scanned_max: 16,
         waitlist_len_max: 500,
         offers_per_step: 3,
         ended_per_step: 3,

@@ -5,6 +5,7 @@
 //! below, so requests can be routed by id.
 
 mod queue;
+mod reference;
 mod tour;
 
 pub use queue::QueueId;

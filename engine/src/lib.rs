@@ -108,12 +108,12 @@ pub use machine::{Loader, QueryContinuation, QueryStep, ScheduledOpening, ShareS
 pub use money::*;
 pub use protocol::{
     accounting::*, ballots::*, buyers::*, catalogue::*, chances::*, changes::*, checkout::*, cluster::*, command::*,
-    contact::*, counter::*, drafts::*, envelope::*, event::*, former_status::*, group::*, holds::*, identity::*,
-    jobs::*, keys::*, movements::*, notifications::*, options::*, order_records::*, orders::*, outcome::*, pass::*,
-    pass_terms::*, patch::*, payments::*, pictures::*, places::*, price_list::*, pricing::*, public_status::*,
-    query::*, refusal::*, rehearsal::*, relays::*, reports::*, rooms::*, sale::*, sales::*, schedule::*, seats::*,
-    settings::*, shops::*, showtime_settings::*, supply::*, tax::*, tours::*, transaction::*, typed_query::*, users::*,
-    waiting_room::*, waitlist::*,
+    contact::*, counter::*, drafts::*, envelope::*, event::*, exclusions::*, former_status::*, group::*, holds::*,
+    identity::*, jobs::*, keys::*, movements::*, notifications::*, options::*, order_records::*, orders::*, outcome::*,
+    pass::*, pass_terms::*, patch::*, payments::*, pictures::*, places::*, price_list::*, pricing::*, public_status::*,
+    query::*, refusal::*, rehearsal::*, relays::*, reports::*, review::*, rooms::*, sale::*, sales::*, schedule::*,
+    seats::*, settings::*, shops::*, showtime_settings::*, supply::*, support::*, tax::*, tours::*, transaction::*,
+    typed_query::*, users::*, waiting_room::*, waitlist::*,
 };
 pub use protocol::{
     command, counter, envelope, event, identity, outcome, pass, pricing, query, refusal, sale, tax, transaction,

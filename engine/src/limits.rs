@@ -30,6 +30,7 @@ pub fn fixed_limit(what: &str) -> Option<u64> {
         "entries of the waitlist" => bounds.waitlist_len_max,
         "former ticket types" => crate::FORMER_TICKET_TYPES_MAX,
         "events" => bounds.events_max,
+        "exclusions of the tour" => crate::EXCLUSIONS_MAX,
         "former selves of the account" => guest_merge::MERGED_GUESTS_MAX,
         "invitation codes" => gates::CODES_MAX,
         "invitations" => roster::INVITATIONS_MAX,

@@ -261,6 +261,10 @@ pub struct Rules {
     pub limits_performances_apart: bool,
     /// An organisation cannot get the name of another one. Creating it again returns the one that exists.
     pub has_unique_organisation_names: bool,
+    /// A tour's round records when it reached each position, and the earlier ticket of a buyer who joins again.
+    pub records_place_history: bool,
+    /// An admission step computes fewer positions of tickets that left before the draw, because an exclusion can end many.
+    pub shortens_placing_steps: bool,
 }
 
 impl Rules {
@@ -376,6 +380,8 @@ impl Rules {
             spreads_by_demand: is_seventh,
             limits_performances_apart: is_seventh,
             has_unique_organisation_names: is_seventh,
+            records_place_history: is_seventh,
+            shortens_placing_steps: is_seventh,
         }
     }
 

@@ -12,7 +12,7 @@ use crate::trace::Trace;
 use crate::web;
 use crate::workload::{
     Client, Shop, announce_large_sales, bound, buy, close, correspond, keep_accounts, keep_catalogue, manage_prices,
-    organise, relay, run_counter, sell_tour,
+    organise, relay, run_counter, sell_tour, sell_tours_with_tout,
 };
 use futures::FutureExt as _;
 use std::cell::{Cell, RefCell};
@@ -103,6 +103,10 @@ impl Gateway {
                 tokio::spawn(bound(caretaker, options, shop, dice));
                 let (promoter, _, shop, dice) = named("promoter");
                 tokio::spawn(sell_tour(promoter, shop, dice));
+            }
+            if self.shop.tout_tours > 0 {
+                let (promoter, _, shop, dice) = named("promoter-2");
+                tokio::spawn(sell_tours_with_tout(promoter, shop, dice));
             }
             if self.options.balancing.is_some_and(|balancing| balancing.has_large_sales) {
                 let (agent, _, shop, dice) = named("agent");

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// A coverage probe for the queue, accounts, tours or balancing.
+/// A coverage probe for the queue, accounts, tours, exclusions or balancing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Moment {
     /// A buyer was called using capacity freed by an idle buyer.
@@ -31,6 +31,18 @@ pub enum Moment {
     OfferedByDraw,
     /// A waitlist offered a wheelchair space.
     WheelchairOffered,
+    /// An excluded person, or somebody with their address or code, was refused.
+    ExcludedBuyerRefused,
+    /// An exclusion refunded an order.
+    ExcludedBuyerRefunded,
+    /// A payment cancelled its order, because it was made with the card of an excluded person.
+    BarredCardRefunded,
+    /// An excluded person was readmitted.
+    BuyerReadmitted,
+    /// A place that the queue had not reached was given back.
+    PlaceRestored,
+    /// A place that the queue had passed got its turn back.
+    TurnRestored,
     /// A replica was placed on another node, although no node was being drained or removed, and nobody had asked for a rebalance.
     AutomaticMove,
     /// The opening of a large sale froze the nodes of its shard.
@@ -53,6 +65,12 @@ impl fmt::Display for Moment {
             Self::BasketCancelled => "basket-cancelled",
             Self::OfferedByDraw => "offered-by-draw",
             Self::WheelchairOffered => "wheelchair-offered",
+            Self::ExcludedBuyerRefused => "excluded-buyer-refused",
+            Self::ExcludedBuyerRefunded => "excluded-buyer-refunded",
+            Self::BarredCardRefunded => "barred-card-refunded",
+            Self::BuyerReadmitted => "buyer-readmitted",
+            Self::PlaceRestored => "place-restored",
+            Self::TurnRestored => "turn-restored",
             Self::AutomaticMove => "automatic-move",
             Self::Freeze => "freeze",
         })

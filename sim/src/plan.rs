@@ -37,6 +37,11 @@ pub(crate) fn has_small_ballot(seed: u64) -> bool {
     seed % 3 == 2
 }
 
+/// The number of tours with a tout. Every second seed has one, and none of those begins at an old level.
+pub(crate) fn tout_tours_of_seed(seed: u64) -> usize {
+    usize::from(matches!(seed % 6, 0 | 2 | 3))
+}
+
 /// The first round of a tour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FirstRound {
@@ -76,6 +81,8 @@ pub(crate) struct Plan {
     pub(crate) tour: Option<FirstRound>,
     /// Whether the staff also sell a ballot with one winner, whose seats a buyer of the general sale asks for.
     pub(crate) has_small_ballot: bool,
+    /// How many tours with a tout are sold one after another, as far as the sale lasts.
+    pub(crate) tout_tours: usize,
     /// Whether the run ends with the [back office](crate::back_office).
     pub(crate) has_back_office: bool,
     /// The fault with which the run ends in the [liveness mode](crate::liveness).
@@ -98,6 +105,7 @@ impl Plan {
             has_staff: true,
             tour: None,
             has_small_ballot: seed.is_some_and(has_small_ballot),
+            tout_tours: seed.map_or(0, tout_tours_of_seed),
             has_back_office: seed.is_some_and(|seed| seed % 5 == 4),
             liveness: seed.and_then(LastingFault::of_seed),
             disaster: seed.and_then(Disaster::of_seed),

@@ -137,6 +137,7 @@ impl World {
         shop.has_staff = plan.has_staff;
         shop.tour = plan.tour;
         shop.has_small_ballot = plan.has_small_ballot;
+        shop.tout_tours = plan.tout_tours;
         plan.adapter.into_iter().for_each(|service| shop.web.books.use_fake(service));
         if let count @ 1.. = plan.browsers {
             own.workloads.push((BROWSERS_HOST, Box::new(move |site| Box::pin(crate::browsers::run(site, count)))));

@@ -40,6 +40,9 @@ pub(crate) struct CapacityArgs {
     /// The buyers enter a ballot, so each has an account, and nobody keeps a page open. `--minutes` is the entry period.
     #[arg(long)]
     pub(crate) ballot: bool,
+    /// The sale is a tour with review, which stores signals for each buyer.
+    #[arg(long)]
+    pub(crate) review: bool,
     /// Payments a minute that your payment provider allows. The default is Stripe's usual limit.
     #[arg(long, default_value_t = 675, value_parser = clap::value_parser!(u64).range(1..=10_000_000))]
     pub(crate) payment_limit: u64,

@@ -124,7 +124,7 @@ pub(crate) struct SignInArgs {
     pub(crate) password_cpu_share: u8,
 }
 
-/// Connection limits, rate limits and CORS.
+/// Connection limits, proxies, rate limits and CORS.
 #[derive(Debug, Clone, Default, Args)]
 pub(crate) struct LimitArgs {
     /// Maximum open connections; further clients wait. Each uses a file descriptor. By default 20,000, or fewer if the
@@ -140,6 +140,10 @@ pub(crate) struct LimitArgs {
     /// guesses of codes, passwords and ticket links are limited per address, because all buyers may share a CDN's.
     #[arg(long, env = "VESTIBULE_TRUSTED_PROXIES", value_name = "ADDRESSES", value_delimiter = ',')]
     pub(crate) trusted_proxies: Vec<String>,
+    /// Header in which a trusted proxy rates each request, such as `cf-bot-score`. Tours with review store its first four
+    /// characters as the buyer's label. The proxy must overwrite the header, and `--trusted-proxies` must name the proxy.
+    #[arg(long, env = "VESTIBULE_REVIEW_LABEL_HEADER", value_name = "NAME")]
+    pub(crate) review_label_header: Option<String>,
     /// Rate limit per IP address with `--trusted-proxies`, in requests per minute. An IPv6 /64 counts as one address, and
     /// a mutating request counts as ten. 0 turns off all limits per address, including those on guesses.
     #[arg(long, env = "VESTIBULE_ADDRESS_LIMIT", value_name = "REQUESTS", default_value_t = ADDRESS_LIMIT)]

@@ -3,6 +3,7 @@
 use super::Nodes;
 use clap::{Args, value_parser};
 use std::path::PathBuf;
+use vestibule_client::rush::TOUT_BUYERS_MAX;
 use vestibule_engine::ShowtimeId;
 
 #[derive(Debug, Clone, Args)]
@@ -18,6 +19,10 @@ pub(crate) struct RehearseArgs {
     /// Number of buyers that you expect.
     #[arg(long, default_value_t = 2_000, value_parser = value_parser!(u32).range(1..=1_000_000))]
     pub(crate) buyers: u32,
+    /// Number of further buyers who belong to a tout. The command finds and excludes his network once half the seats are
+    /// taken. The sale needs a queue.
+    #[arg(long, value_name = "BUYERS", value_parser = value_parser!(u32).range(2..=i64::from(TOUT_BUYERS_MAX)))]
+    pub(crate) tout: Option<u32>,
     /// Seconds during which the buyers arrive, at a constant rate.
     #[arg(long, default_value_t = 30, value_parser = value_parser!(u64).range(0..=3_600))]
     pub(crate) ramp_seconds: u64,
@@ -39,4 +44,11 @@ pub(crate) struct RehearseArgs {
     /// File to which the HTML report is written.
     #[arg(long, value_name = "FILE", default_value = "rehearsal.html")]
     pub(crate) report: PathBuf,
+}
+
+impl RehearseArgs {
+    /// The number of buyers, including the tout's.
+    pub(crate) fn all_buyers(&self) -> u32 {
+        self.buyers + self.tout.unwrap_or(0)
+    }
 }

@@ -96,6 +96,8 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let gateway = gateway::connect_with(connect_as("gateway")?, config, &nodes_at, &AdminArgs::default())?;
     // Other requests have no quota, since a load test may run on this machine.
     let gateway = gateway.with_guess_limits();
+    // The tour's entrants and `rush --tout` claim addresses of their own, as if this machine were a proxy.
+    let gateway = gateway.with_trusted_proxies(&["127.0.0.0/8", "::1", &listens.ip().to_string()])?;
     let gateway =
         gateway.with_sandbox(accounts)?.with_node_control(nodes.control()).with_cors_origins(&args.cors_origins)?;
     let gateway = if has_name {
@@ -314,7 +316,8 @@ fn print_banner(
     let what = match on_sale {
         Some(on_sale) => format!(
             "{} with {} seats has a queue. The shop also has a draw that opens in three minutes, a sale without a \
-             queue, a waiting list, a run, a festival and a tour with a presale. The promo code {} takes 10% off.",
+             queue, a waiting list, a run, a festival and a tour with a presale and a tout to find. The promo code {} \
+             takes 10% off.",
             on_sale.venue,
             on_sale.seats,
             pricing::PROMO_CODE

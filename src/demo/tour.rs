@@ -1,19 +1,25 @@
-//! The demo's tour: three cities with one limit, a presale that is open, and a general sale with a draw.
+//! The demo's tour: three cities with one limit, a presale that is open, and a general sale with a draw, which a
+//! tout has entered many times.
 
 use super::show_details::{describe_show, enable_transfers};
 use crate::admin::sale::start_time;
+use std::net::Ipv4Addr;
 use vestibule_client::bodies::catalogue::EventInput;
 use vestibule_client::bodies::sale::{SaleInput, SaleMethod};
 use vestibule_client::bodies::showtimes::ShowtimeInput;
 use vestibule_client::bodies::teams::{AdmitsName, CodesInput, EntryInput};
 use vestibule_client::bodies::tours::{TourInput, TourRoundInput};
 use vestibule_client::bodies::venues::VenueInput;
-use vestibule_client::{Client, MoneyInput, Token, endpoints};
+use vestibule_client::{Client, MoneyInput, ShowtimeId, Token, endpoints};
 use vestibule_cluster::seams::{Clock, SystemClock};
 use vestibule_engine::{Millis, plan};
 
 const TITLE: &str = "Northern Lights Tour";
 const GENERAL_SALE_IN: Millis = Millis::from_secs(60 * 60);
+/// The entrants of the general sale. Each fan has an address of their own, and the tout's guests share one.
+const FANS: u8 = 35;
+const TOUT_GUESTS: usize = 60;
+const TOUT_ADDRESS: Ipv4Addr = Ipv4Addr::new(203, 0, 113, 7);
 
 struct Stop {
     venue: &'static str,
@@ -63,6 +69,7 @@ pub(crate) async fn create_tour(client: &Client, token: &Token) -> anyhow::Resul
         event_id: event.clone(),
         max_seats_per_buyer: Some(4),
         limit_by_address: Some(true),
+        review: Some(true),
         rounds: rounds(),
         ..TourInput::default()
     };
@@ -98,6 +105,16 @@ pub(crate) async fn create_tour(client: &Client, token: &Token) -> anyhow::Resul
     let codes = CodesInput { count: 0, codes: (1..=9).map(|number| format!("TOURFAN-{number}")).collect() };
     client.call(&endpoints::ADD_INVITATION_CODES, presale).json(&codes).token(token).key(&client.new_key()).await?;
     client.call(&endpoints::OPEN_LINE, presale).token(token).key(&client.new_key()).await?;
+    enter_draw(client, &tour.rounds[1].round_id).await
+}
+
+async fn enter_draw(client: &Client, round: &ShowtimeId) -> anyhow::Result<()> {
+    let fans = (1..=FANS).map(|host| Ipv4Addr::new(198, 51, 100, host));
+    let joins = fans.chain([TOUT_ADDRESS; TOUT_GUESTS]).map(async |address| {
+        let client = client.clone().forwarding_for(address.into());
+        client.join(&client.guest().await?.access_token, round).await
+    });
+    futures::future::try_join_all(joins).await?;
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! Applies the stream limit, rate limits and CORS options to a gateway.
+//! Applies the stream limit, proxies, rate limits and CORS options to a gateway.
 
 use crate::cli::LimitArgs;
 use vestibule_gateway::Gateway;
@@ -13,13 +13,24 @@ pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result
         if args.organisation_limit > 0 { gateway.with_organisation_limit(args.organisation_limit) } else { gateway };
     let origins: Vec<&String> = args.cors_origins.iter().filter(|origin| !origin.trim().is_empty()).collect();
     let gateway = gateway.with_cors_origins(&origins)?;
+    let gateway = apply_address_limits(gateway, args)?;
+    Ok(match args.review_label_header.as_deref().map(str::trim) {
+        None | Some("") => gateway,
+        Some(name) => gateway.with_review_label_header(name)?,
+    })
+}
+
+fn apply_address_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result<Gateway> {
     let named: Vec<&String> = args.trusted_proxies.iter().filter(|proxy| !proxy.trim().is_empty()).collect();
-    if args.address_limit == 0 {
-        return Ok(gateway);
-    }
+    let proxies = match named[..] {
+        [] => None,
+        [only] if only == "none" => Some(&[][..]),
+        _ => Some(&named[..]),
+    };
     let gateway = gateway.with_failed_sign_in_limit(args.failed_sign_in_limit);
-    match named[..] {
-        [] => {
+    match (proxies, args.address_limit) {
+        (None, 0) => Ok(gateway),
+        (None, _) => {
             tracing::info!(
                 event = "address_limit_disabled",
                 "only guesses are limited per address: to limit all requests, set --trusted-proxies to the proxies \
@@ -27,7 +38,7 @@ pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result
             );
             Ok(gateway.with_guess_limits())
         }
-        [only] if only == "none" => Ok(gateway.with_address_limit::<&str>(args.address_limit, &[])?),
-        _ => Ok(gateway.with_address_limit(args.address_limit, &named)?),
+        (Some(proxies), 0) => Ok(gateway.with_trusted_proxies(proxies)?),
+        (Some(proxies), per_minute) => Ok(gateway.with_address_limit(per_minute, proxies)?),
     }
 }

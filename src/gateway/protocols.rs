@@ -6,6 +6,7 @@ use vestibule_gateway::Gateway;
 pub(crate) fn mount(gateway: Gateway) -> Gateway {
     let api = gateway.clone();
     let dispatcher = Dispatcher::new(gateway.router(), move || api.open_stream());
+    let dispatcher = dispatcher.with_label_header(gateway.review_label_header());
     let gateway = gateway.with_protocol(vestibule_grpc::routes(&dispatcher), vestibule_grpc::render_problem);
     gateway.with_protocol(graphql::routes(&dispatcher), graphql::render_problem)
 }

@@ -31,7 +31,7 @@ pub(super) struct Rehearsal {
     pub(super) cluster: Arc<dyn Cluster>,
     pub(super) id: ShowtimeId,
     pub(super) copy: PutRehearsal,
-    /// For a tour's date, the command that copies its current round and the tour's limit.
+    /// For a tour's date or a run with a tout, the command that copies its current round and the tour's limit.
     round: Option<ShardCommand>,
     /// The commands that copy the remaining settings.
     settings: Vec<ShardCommand>,
@@ -82,12 +82,20 @@ impl Rehearsal {
         ensure!(seat_map.seat_count() > 0, "{original} has only standing places, but simulated buyers choose seats");
 
         let tour = TourId::rehearsal(group, SystemIds.draw() as u64);
-        let tour_limit = read_tour_limit(&*cluster, original, now).await?;
+        let mut tour_limit = read_tour_limit(&*cluster, original, now).await?;
+        if args.tout.is_some() {
+            ensure!(view.sale.method != Method::Passthrough, "--tout needs a queue, and {original} has none");
+            // Only a tour has review. The copy of a single date keeps its own limit.
+            tour_limit.get_or_insert_default();
+        }
         let id = if tour_limit.is_some() { tour.date(0) } else { ShowtimeId::rehearsal(group, random_counter()) };
         let inheritance = Inheritance::of_copy(&*cluster, original, TIMEOUT).await?;
         let mut settings: Vec<_> = inheritance.blocks(id, &seat_map).collect();
         if read(&*cluster, CountsAddresses(original)).await? {
             settings.push(ShardCommand::CountAddresses(CountAddresses { showtime: id, counts: true }));
+        }
+        if args.tout.is_some() {
+            settings.push(ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change: TourChange::SetReview(true) })));
         }
         // An announced opening would stop rebalancing in the whole cluster, so the copy opens by command.
         let mut sale =
@@ -165,7 +173,7 @@ impl Rehearsal {
         tokio::time::timeout(PURGE_TIMEOUT, wait).await.context("it is still running")?
     }
 
-    async fn send(&self, command: ShardCommand) -> anyhow::Result<Result<(), Refusal>> {
+    pub(super) async fn send(&self, command: ShardCommand) -> anyhow::Result<Result<(), Refusal>> {
         let envelope = Envelope { request: Some(RequestId(SystemIds.draw())), command };
         Ok(self.cluster.propose::<Shard>(self.id.group(), &envelope, TIMEOUT).await?.0.result.map(drop))
     }
@@ -178,7 +186,7 @@ pub(super) struct SeatTotals {
     pub(super) taken: u32,
 }
 
-async fn read<Q: RoutedQuery>(cluster: &dyn Cluster, query: Q) -> anyhow::Result<Q::Answer> {
+pub(super) async fn read<Q: RoutedQuery>(cluster: &dyn Cluster, query: Q) -> anyhow::Result<Q::Answer> {
     Ok(cluster.ask(query, Consistency::Linearizable, TIMEOUT).await?)
 }
 

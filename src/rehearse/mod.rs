@@ -1,11 +1,12 @@
 //! `vestibule rehearse`: a load test of a coming on-sale, on the real cluster.
 //!
 //! [`copy`] creates the [rehearsal](vestibule_engine::PutRehearsal) and purges it. The buyers are those of `vestibule rush`.
-//! Meanwhile [`supervisor`] protects the real sales and injects the leadership transfer. [`verdict`] judges the result,
-//! and [`report`] renders it with the [`chart`]s.
+//! Meanwhile [`supervisor`] protects the real sales, and injects the leadership transfer and the tout's [`exclusion`].
+//! [`verdict`] judges the result, and [`report`] renders it with the [`chart`]s.
 
 mod chart;
 mod copy;
+mod exclusion;
 mod report;
 mod supervisor;
 mod verdict;
@@ -45,6 +46,7 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
     let rehearsal = Rehearsal::plan(cluster, &admin, &args).await?;
     let options = RushOptions {
         buyers: args.buyers,
+        tout: args.tout.unwrap_or(0),
         concurrency: args.concurrency,
         seed: entropy_seed() >> 16,
         wait_expiry: WAIT_FOR_RELEASES,
@@ -64,7 +66,7 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
 
     let interrupted = shutdown::shutdown_signal()?;
     eprintln!("Rehearsing a copy of {} in the group {}.", args.showtime, rehearsal.id.group());
-    let progress = progress_bar(args.buyers);
+    let progress = progress_bar(args.all_buyers());
     let mut events = Vec::new();
     let sale = async {
         rehearsal.create().await?;

@@ -35,7 +35,11 @@ pub(super) fn render(run: &Run<'_>, verdict: &Verdict) -> anyhow::Result<String>
     let sale = &rehearsal.copy.sale;
     let end = time_axis_end(seconds);
     let events = run.events.iter().map(|event| {
-        let label = if event.kind == EventKind::Draw { "Draw" } else { "Transfer" };
+        let label = match event.kind {
+            EventKind::Draw => "Draw",
+            EventKind::Transfer | EventKind::FailedTransfer => "Transfer",
+            EventKind::Exclusion(_) | EventKind::FailedExclusion => "Exclusion",
+        };
         json!({ "at": duration_text(event.at), "x": position(event.at, seconds), "label": label, "text": event.text })
     });
     let charts = [
@@ -55,7 +59,7 @@ pub(super) fn render(run: &Run<'_>, verdict: &Verdict) -> anyhow::Result<String>
         "starts_at": date_text(rehearsal.starts_at),
         "started": date_text(rehearsal.planned_at),
         "version": VERSION,
-        "buyers": args.buyers,
+        "buyers": args.all_buyers(),
         "ramp": args.ramp_seconds,
         "concurrency": args.concurrency,
         "p99_limit": args.p99_limit,
@@ -78,6 +82,7 @@ pub(super) fn render(run: &Run<'_>, verdict: &Verdict) -> anyhow::Result<String>
         "charts": charts,
         "generator_chart": Chart::new("Longest delay in the load generator, in milliseconds", seconds, &GENERATOR),
         "events": events.collect::<Vec<_>>(),
+        "exclusion": run.exclusion(),
         "totals": run.ended.as_ref().ok().map(totals),
     });
     let mut environment = Environment::new();
@@ -108,6 +113,7 @@ fn totals(report: &RushReport) -> serde_json::Value {
         "checks": checks.clone().count(),
         "checks_passed": checks.filter(|check| check.violations == 0).count(),
         "violations": report.violations,
+        "tout": report.tout,
     })
 }
 
@@ -126,6 +132,7 @@ const fn outcome_name(outcome: Outcome) -> &'static str {
         Outcome::Unfinished => "Had not finished at the time limit",
         Outcome::Failed => "Got an error or no response",
         Outcome::Gone | Outcome::Left => "Left the queue",
+        Outcome::Excluded => "Were excluded before they had bought",
     }
 }
 

@@ -1,6 +1,8 @@
-//! The work beside the buyers: renews the copy, protects the real sales, opens a draw and transfers the leadership.
+//! The work beside the buyers: renews the copy, protects the real sales, opens a draw, transfers the leadership and
+//! excludes the tout.
 
 use super::copy::{Rehearsal, SeatTotals, danger_to_real_sales};
+use super::exclusion::{ExclusionReport, Staff};
 use crate::cli::RehearseArgs;
 use anyhow::{Context, anyhow};
 use std::time::Duration;
@@ -27,11 +29,12 @@ pub(super) struct Event {
     pub(super) text: String,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum EventKind {
     Draw,
     Transfer,
     FailedTransfer,
+    Exclusion(ExclusionReport),
+    FailedExclusion,
 }
 
 pub(super) struct Supervisor<'a> {
@@ -118,6 +121,7 @@ impl<'a> Supervisor<'a> {
 
     async fn act(&self, events: &mut Vec<Event>) -> String {
         let now = || self.timeline.elapsed().unwrap_or_default();
+        let final_checks = self.timeline.delay_final_checks().await;
         if self.rehearsal.is_draw() {
             while now() < Duration::from_secs(self.args.ramp_seconds) + DRAW_DELAY {
                 sleep(INTERVAL / 10).await;
@@ -128,10 +132,7 @@ impl<'a> Supervisor<'a> {
             }
             events.push(Event { at, kind: EventKind::Draw, text: "The draw opened the queue.".to_owned() });
         }
-        if self.args.transfer_leadership {
-            while !self.is_transfer_due().await {
-                sleep(INTERVAL / 4).await;
-            }
+        if self.args.transfer_leadership && self.wait_for_seats_taken(4).await {
             let at = now();
             events.push(match self.transfer().await {
                 Ok(text) => Event { at, kind: EventKind::Transfer, text },
@@ -141,13 +142,46 @@ impl<'a> Supervisor<'a> {
                 }
             });
         }
+        if let Some(tout) = self.args.tout {
+            self.wait_for_seats_taken(2).await;
+            events.push(self.exclude_tout(tout).await.unwrap_or_else(|error| {
+                let text = format!("The tout could not be excluded: {error:#}.");
+                Event { at: now(), kind: EventKind::FailedExclusion, text }
+            }));
+        }
+        drop(final_checks);
         std::future::pending().await
     }
 
-    /// Whether a quarter of the seats are taken, or as many as a quarter of the buyers.
-    async fn is_transfer_due(&self) -> bool {
-        let is_reached = |seats: SeatTotals| 4 * seats.taken >= self.args.buyers.min(seats.free + seats.taken);
-        self.rehearsal.seats().await.is_ok_and(is_reached)
+    /// Waits until one seat in `one_in` is taken, or one for as many buyers. Returns `false` if the buyers finish first.
+    async fn wait_for_seats_taken(&self, one_in: u32) -> bool {
+        let buyers = self.args.all_buyers();
+        let is_reached = |seats: SeatTotals| one_in * seats.taken >= buyers.min(seats.free + seats.taken);
+        while !self.rehearsal.seats().await.is_ok_and(is_reached) {
+            if self.timeline.is_finished() {
+                return false;
+            }
+            sleep(INTERVAL / 4).await;
+        }
+        true
+    }
+
+    /// Excludes the largest network once all the tout's buyers have joined, because an exclusion catches no later ones.
+    async fn exclude_tout(&self, buyers: u32) -> anyhow::Result<Event> {
+        let staff = Staff::of(self.rehearsal)?;
+        let group = loop {
+            let is_finished = self.timeline.is_finished();
+            let largest = staff.largest_network().await?;
+            // This pause also lets the last of them load the waiting page.
+            sleep(INTERVAL).await;
+            if is_finished || largest.as_ref().is_some_and(|group| group.places >= buyers as usize) {
+                break largest.context("no two places share a network")?;
+            }
+        };
+        let at = self.timeline.elapsed().unwrap_or_default();
+        let report = staff.exclude(&group).await?;
+        let text = "The largest network was excluded, without a delay before its refunds.".to_owned();
+        Ok(Event { at, kind: EventKind::Exclusion(report), text })
     }
 
     /// Under load, another node than the chosen one may win the election. Any change of leader serves the purpose.

@@ -1,12 +1,13 @@
 //! Judges a rehearsal: whether the cluster held, and whether the load generator was the limit.
 
 use super::copy::Rehearsal;
+use super::exclusion::ExclusionReport;
 use super::supervisor::{Event, EventKind};
 use crate::cli::RehearseArgs;
 use serde::Serialize;
 use std::fmt;
 use std::time::Duration;
-use vestibule_client::rush::{Outcome, RushReport, Step, TimelineSecond};
+use vestibule_client::rush::{Outcome, RushReport, Step, TimelineSecond, ToutStats};
 
 /// The share of requests that may get 429, 503 or no response, in percent. Buyers retry them.
 const ERROR_PERCENT_MAX: u64 = 1;
@@ -41,6 +42,7 @@ pub(super) struct Verdict {
     /// Why the rehearsal failed. Empty if the cluster held.
     failures: Vec<String>,
     sell_out: Option<String>,
+    exclusion: Option<String>,
     /// How the load generator limited the load. Empty if it did not.
     generator_limits: Vec<String>,
 }
@@ -54,7 +56,7 @@ impl Verdict {
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.", self.headline)?;
-        let mut lines = self.failures.iter().chain(&self.sell_out).chain(&self.generator_limits);
+        let mut lines = self.failures.iter().chain(&self.sell_out).chain(&self.exclusion).chain(&self.generator_limits);
         lines.try_for_each(|line| write!(f, "\n  {line}"))
     }
 }
@@ -62,8 +64,15 @@ impl fmt::Display for Verdict {
 impl Run<'_> {
     /// The time from the opening until every seat was held or sold.
     pub(super) fn time_to_sell_out(&self) -> Option<Duration> {
-        let draw = self.events.iter().find(|event| event.kind == EventKind::Draw);
+        let draw = self.events.iter().find(|event| matches!(event.kind, EventKind::Draw));
         Some(self.sold_out_after?.saturating_sub(draw.map_or(Duration::ZERO, |draw| draw.at)))
+    }
+
+    pub(super) fn exclusion(&self) -> Option<&ExclusionReport> {
+        self.events.iter().find_map(|event| match &event.kind {
+            EventKind::Exclusion(report) => Some(report),
+            _ => None,
+        })
     }
 
     pub(super) fn verdict(&self) -> Verdict {
@@ -83,7 +92,11 @@ impl Run<'_> {
             Some(after) => Some(format!("Every seat was held or sold after {}.", duration_text(after))),
             None => self.ended.is_ok().then(|| "The seats did not sell out.".to_owned()),
         };
-        Verdict { headline, failures: [faults, gaps].concat(), sell_out, generator_limits }
+        let exclusion = self.exclusion().map(|ExclusionReport { counts, lasted, .. }| {
+            let [people, tickets] = [counts.people, counts.refunded_tickets].map(|count| grouped(count.into()));
+            format!("Excluding {people} people and refunding their {tickets} tickets took {}.", duration_text(*lasted))
+        });
+        Verdict { headline, failures: [faults, gaps].concat(), sell_out, exclusion, generator_limits }
     }
 
     /// What the cluster did wrong.
@@ -109,8 +122,9 @@ impl Run<'_> {
                 "{errors} of {requests} requests were rejected or got no response, which is more than {ERROR_PERCENT_MAX}%."
             ));
         }
-        let failed = self.events.iter().filter(|event| event.kind == EventKind::FailedTransfer);
-        faults.extend(failed.map(|event| event.text.clone()));
+        let is_failure = |event: &&Event| matches!(event.kind, EventKind::FailedTransfer | EventKind::FailedExclusion);
+        faults.extend(self.events.iter().filter(is_failure).map(|event| event.text.clone()));
+        faults.extend(report.tout.iter().flat_map(exclusion_faults));
         faults
     }
 
@@ -123,11 +137,24 @@ impl Run<'_> {
                 grouped(unfinished(report))
             ));
         }
-        if self.args.transfer_leadership && self.events.iter().all(|event| event.kind == EventKind::Draw) {
+        let is_transfer = |event: &Event| matches!(event.kind, EventKind::Transfer | EventKind::FailedTransfer);
+        if self.args.transfer_leadership && !self.events.iter().any(is_transfer) {
             gaps.push("The sale ended before the leadership was transferred.".to_owned());
         }
         gaps
     }
+}
+
+/// An exclusion must take all the tout's tickets, and nothing from anybody else.
+fn exclusion_faults(tout: &ToutStats) -> Vec<String> {
+    let mut faults = Vec::new();
+    if tout.tickets_kept > 0 {
+        faults.push(format!("The tout kept {} of his tickets.", grouped(tout.tickets_kept)));
+    }
+    if tout.fans_hit > 0 {
+        faults.push(format!("The exclusion hit {} of the fans.", grouped(tout.fans_hit)));
+    }
+    faults
 }
 
 fn unfinished(report: &RushReport) -> u64 {
@@ -208,6 +235,16 @@ mod tests {
         seconds[lagging].iter_mut().for_each(|second| second.timer_lag_max = 2 * GENERATOR_DELAY_MAX);
         seconds[waiting].iter_mut().for_each(|second| second.slot_wait_max = 2 * GENERATOR_DELAY_MAX);
         generator_limits(&seconds, 30, 500)
+    }
+
+    #[test]
+    fn exclusion_fails_if_the_tout_keeps_a_ticket_or_a_fan_is_hit() {
+        let mut tout = ToutStats::default();
+        tout.tickets = 8;
+        assert!(exclusion_faults(&tout).is_empty());
+        tout.tickets_kept = 2;
+        tout.fans_hit = 1;
+        assert_eq!(exclusion_faults(&tout), ["The tout kept 2 of his tickets.", "The exclusion hit 1 of the fans."]);
     }
 
     #[test]

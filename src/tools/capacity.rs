@@ -48,6 +48,8 @@ const QUEUE_TICKET_BYTES: f64 = 80.0;
 /// The record that a buyer has passed a gate, with their code.
 const GATE_BYTES: f64 = 245.0;
 const ACCOUNT_BYTES: f64 = 400.0;
+/// The signals of a place in a tour with review.
+const SIGNAL_BYTES: f64 = 16.0;
 /// The stored reply and the event of one join, and how many of them a group retains.
 const REPLY_BYTES: f64 = 150.0;
 const REPLIES_MAX: f64 = 1e6;
@@ -121,7 +123,8 @@ fn estimate(args: CapacityArgs) -> Estimate {
     let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
     let gate_bytes = if args.gate || args.ballot { GATE_BYTES } else { 0.0 };
     let account_bytes = if args.ballot { ACCOUNT_BYTES } else { 0.0 };
-    let buyer_bytes = QUEUE_TICKET_BYTES + gate_bytes + account_bytes;
+    let signal_bytes = if args.review { SIGNAL_BYTES } else { 0.0 };
+    let buyer_bytes = QUEUE_TICKET_BYTES + gate_bytes + account_bytes + signal_bytes;
     let joined = buyers / shows;
     let retained_bytes = joined.min(REPLIES_MAX) * REPLY_BYTES + joined.min(EVENTS_MAX) * EVENT_BYTES;
     let selling_bytes = (joined * SELLING_BYTES).min(SELLING_BYTES_MAX);
@@ -255,6 +258,7 @@ mod tests {
             cdn: false,
             gate: false,
             ballot: false,
+            review: false,
             payment_limit: 675,
             json: false,
         }
@@ -280,6 +284,13 @@ mod tests {
         let ballot = estimate(CapacityArgs { ballot: true, ..queue });
         assert_eq!((ballot.streams, ballot.statuses_per_second), (0, 0));
         assert_eq!(ballot.node_peak_megabytes - estimate(queue).node_peak_megabytes, 645);
+    }
+
+    #[test]
+    fn review_needs_memory_for_the_signals_of_each_buyer() {
+        let plain = options(14_000_000, 1, 8);
+        let reviewed = estimate(CapacityArgs { review: true, ..plain });
+        assert_eq!(reviewed.node_peak_megabytes - estimate(plain).node_peak_megabytes, 224);
     }
 
     #[test]

@@ -76,6 +76,7 @@ fn check_config_reports_each_process_and_changes_nothing() {
         ("password =", "pasword =", format!("line {}: unknown field `pasword`", line("SMTP_PASSWORD"))),
         ("\"stripe\"", "\"mollie\"", "payments: the payment settings in vestibule.toml#payments".to_owned()),
         ("\"none\"", "\"nobody\"", "gateway: invalid_proxy".to_owned()),
+        ("[\"none\"]", "[\"none\"]\nreview_label_header = \"cf-bot-score\"", "invalid_review_label_header".to_owned()),
         ("\"backups/\"", "\"monday\"", "ctl backup: --keep and --keep-days need a directory".to_owned()),
         ("listen =", "lisen =", format!("line {}: unknown key `lisen`", line("listen ="))),
     ] {

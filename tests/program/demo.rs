@@ -10,6 +10,20 @@ fn wait_until_ready(demo: &mut Process) -> (String, String, Value) {
     (text("url"), text("showtimeId"), line.clone())
 }
 
+fn assert_tour_has_a_tout(url: &str, token: &str) {
+    let address = url.trim_start_matches("http://").parse().expect("the URL has an IP address");
+    let items = |path: &str| {
+        let answer = http_request(address, &format!("GET /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {token}"), "");
+        let body = answer.split_once("\r\n\r\n").and_then(|(_, body)| serde_json::from_str::<Value>(body).ok());
+        body.and_then(|body| body["items"].as_array().cloned()).unwrap_or_else(|| panic!("{path}: {answer}"))
+    };
+    let events = items("/events");
+    let event = events.iter().find(|event| event["title"] == "Northern Lights Tour").expect("the demo has a tour");
+    let tours = items(&format!("/events/{}/tours", event["eventId"].as_str().expect("an id")));
+    let groups = items(&format!("/tours/{}/groups", tours[0]["tourId"].as_str().expect("an id")));
+    assert_eq!(Vec::from_iter(groups.iter().map(|group| group["places"].as_u64())), [Some(60)]);
+}
+
 #[test]
 fn rush_on_the_demo_leaves_consistent_records() {
     let mut demo =
@@ -19,6 +33,8 @@ fn rush_on_the_demo_leaves_consistent_records() {
     assert!(line["organizerToken"].as_str().is_some_and(|token| token.split('.').count() == 3));
     let data = std::path::PathBuf::from(line["nodes"][0]["data"].as_str().expect("a path"));
     assert!(data.join("wal").is_dir());
+
+    assert_tour_has_a_tout(&url, line["organizerToken"].as_str().expect("a token"));
 
     let rush = Process::start(
         "rush",

@@ -34,4 +34,5 @@ mod released_data;
 mod restore;
 mod status;
 mod tls;
+mod touts;
 mod verify_data;

@@ -120,6 +120,24 @@ fn date_of_a_tour_is_rehearsed_with_its_round() {
 }
 
 #[test]
+fn tout_of_a_rehearsal_is_found_and_excluded() {
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &["--method", "fifo"]);
+    wait_for_level(&cluster, 7);
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let report = folder.path().join("report.html");
+    let args = rehearse(&cluster, &showtime, &report, "--buyers 20 --tout 10 --ramp-seconds 1 --force");
+    let (status, summary) = Process::start("rehearse", &args).finish();
+    assert!(status.success() && summary.starts_with("The cluster held"), "{summary}");
+    assert!(summary.contains("Excluding 10 people"), "{summary}");
+    let page = std::fs::read_to_string(&report).expect("the report exists");
+    for part in ["<dd>30</dd>", "They took 10 places", "of which they kept 0", "In the preview", ">Exclusion<"] {
+        assert!(page.contains(part), "{part}: {page}");
+    }
+    assert_eq!(stored_rehearsals(&cluster), Vec::new());
+}
+
+#[test]
 #[ignore = "long: just long"]
 fn long_killed_rehearsal_is_purged_by_the_cluster() {
     let cluster = Cluster::start(1, 1);

@@ -16,6 +16,10 @@ pub struct TicketBody {
     pub showtime_id: ShowtimeId,
     /// Tickets are numbered in the order of joining.
     pub number: u64,
+    /// What the buyer quotes to support, such as `B-8F3K2-7Q`. It grants nothing. Present in a tour.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub reference: Option<String>,
     pub state: TicketState,
     /// The queue position, starting at 1. `null` before the queue opens.
     pub place: Option<u64>,

@@ -33,6 +33,11 @@ pub struct TourInput {
     /// Whether the tour gets a dedicated Raft group, overriding `expectedBuyers`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub own_group: Option<bool>,
+    /// Whether the tour stores keyed hashes of its buyers' networks, mail domains and cards, so that staff can find touts.
+    /// Tell buyers before they join. Default `false`.
+    #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub review: Option<bool>,
 }
 
 /// The body of `PATCH /tours/{tour}`. Omitted fields are unchanged.
@@ -46,6 +51,10 @@ pub struct TourLimitInput {
     pub max_seats_per_buyer: Option<Option<u32>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit_by_address: Option<bool>,
+    /// Switching it off stops collecting, and stops checking cards. What was collected stays until its retention ends.
+    #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub review: Option<bool>,
 }
 
 /// A new round.
@@ -153,6 +162,9 @@ pub struct TourBody {
     /// The limit for all dates together, or `null`.
     pub max_seats_per_buyer: Option<u32>,
     pub limit_by_address: bool,
+    /// Whether joining and paying store keyed hashes of the buyer's network, mail domain and card, to find touts.
+    #[serde(default)]
+    pub review: bool,
     /// The round on which the queue routes of the dates act: the one that calls buyers, or else the next.
     pub current_round_id: ShowtimeId,
     /// In the order of their creation.

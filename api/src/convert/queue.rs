@@ -22,6 +22,7 @@ impl TicketBody {
             ticket_id: ticket.id().into(),
             showtime_id: ticket.queue.showtime().into(),
             number: ticket.number.0,
+            reference: ticket.id().reference(),
             state: ticket.state.into(),
             place: ticket.place,
             ahead: ticket.ahead,

@@ -40,6 +40,7 @@ impl TourBody {
             event_id: listing.event.into(),
             max_seats_per_buyer: tour.limit.seats_max,
             limit_by_address: tour.limit.counts_addresses,
+            review: tour.has_review,
             current_round_id: tour.current_round.into(),
             rounds: tour.rounds.iter().map(TourRoundBody::from).collect(),
             dates: dates_on_sale(tour, listing).map(|(date, status)| TourDateBody::new(date, status)).collect(),

@@ -21,6 +21,10 @@ from_engine! {
     ShowtimeState => ShowtimeState [Provisioning Active Archived];
     Shortage => Shortage [NoDates Promised InBaskets CapReached OnlyAccessible SoldOut];
     Chance => Chance [Likely Uncertain TooEarly VeryUnlikely];
+    SignalKind => SignalKind [Network MailDomain Card Label];
+    ExclusionStage => ExclusionStage [Barring Waiting Refunding Finished Undoing Undone];
+    PlaceEnding => PlaceEnding [GivenUp TurnGivenUp MissedCall TimedOut Bought Excluded RoundEnded];
+    TurnObstacle => TurnObstacle [RoundEnded NotEnded Excluded NotEligible HasBetterPlace HadOtherEntry AtLimit TooOften];
     TicketState => TicketState [Prequeue Waiting Called Shopping Done Left Expired Closed];
     OrderState => OrderState [PendingPayment Completed Canceled Expired RefundDue Refunded];
     NodeState => NodeState [Active Draining Leaving Removed];

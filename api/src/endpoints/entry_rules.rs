@@ -45,7 +45,13 @@ endpoints!(
         .takes(|| json!({"code": "7Q2M-X9AB-CDEF"}))
         .or_no_body()
         .returns_empty(204, "The buyer may enter the sale")
-        .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed, Code::SharedCodeUsedUp])
+        .errors(&[
+            Code::Excluded,
+            Code::NotEligible,
+            Code::NoSuchInvitationCode,
+            Code::AlreadyUsed,
+            Code::SharedCodeUsedUp,
+        ])
         .errors(&[Code::TooManyTries, Code::ProofOfWorkRequired]);
 
     /// Returns a proof-of-work challenge (ALTCHA version 2).

@@ -40,7 +40,14 @@ endpoints!(
             .takes(|| json!({"best": {"quantity": 2, "category": "Stalls", "together": true}}))
             .returns(201, "The hold")
             .errors(SEATS)
-            .errors(&[Code::CodeRequired, Code::NoSuchCode, Code::NoSuchTicket, Code::NotEligible, Code::AlreadyUsed]);
+            .errors(&[
+                Code::CodeRequired,
+                Code::NoSuchCode,
+                Code::NoSuchTicket,
+                Code::Excluded,
+                Code::NotEligible,
+                Code::AlreadyUsed,
+            ]);
 
     /// Returns a hold.
     pub static GET_HOLD: Endpoint<HoldId, (), HoldBody> =

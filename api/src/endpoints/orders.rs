@@ -53,6 +53,7 @@ endpoints!(
             Code::NoPaymentProvider,
             Code::WrongQueueState,
             Code::ShowtimeCanceled,
+            Code::Excluded,
             Code::AddressLimit,
             Code::SharedCodeUsedUp,
             Code::AmountChanged,

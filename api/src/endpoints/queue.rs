@@ -49,6 +49,7 @@ endpoints!(
             .returns(200, "The buyer's existing ticket")
             .errors(&[Code::WrongQueueState, Code::NoLine, Code::SaleRejects, Code::QueueFull])
             .errors(&[
+                Code::Excluded,
                 Code::NotEligible,
                 Code::AlreadyUsed,
                 Code::HasPlace,

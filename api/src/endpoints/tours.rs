@@ -39,7 +39,7 @@ endpoints!(
     pub static GET_TOUR: Endpoint<TourId, (), TourBody> =
         Endpoint::get("/api/v1/tours/{tour}").for_anybody().returns(200, "The tour");
 
-    /// Changes a tour's limit.
+    /// Changes a tour's limit, or switches its review on or off.
     ///
     /// Buyers who are above a lowered limit keep their tickets.
     pub static UPDATE_TOUR: Endpoint<TourId, TourLimitInput, TourBody> = Endpoint::patch("/api/v1/tours/{tour}")

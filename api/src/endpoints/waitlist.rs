@@ -42,6 +42,7 @@ endpoints!(
                 Code::SaleRejects,
                 Code::WrongQueueState,
                 Code::ShowtimeCanceled,
+                Code::Excluded,
                 Code::NotEligible,
                 Code::NotRelayed,
                 Code::NoSuchEntry,

@@ -53,6 +53,12 @@ pub(super) fn path_param(name: &str, path: &str) -> PathParam {
         "reference" => {
             id("The last part of the `redirectUrl`.", "order_0008000000005-pay_0000000000001", Code::NotFound)
         }
+        "exclusion" => PathParam {
+            about: "The number of the exclusion.",
+            example: json!(1),
+            not_found_code: Some(Code::NoSuchExclusion),
+            is_number: true,
+        },
         "channel" => PathParam {
             about: "The name of the channel.",
             example: json!("press"),

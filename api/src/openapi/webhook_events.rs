@@ -53,6 +53,7 @@ const PAYLOADS: &[(&str, &[&str], &str)] = &[
     ),
     ("PassesReturned", &["passes.returned"], "orderId passIds amount currency"),
     ("PassesVoided", &["passes.voided"], "orderId passIds seatIds areas?"),
+    ("Exclusion", &["buyers.excluded", "buyers.readmitted"], "userId exclusion"),
     ("Test", &[TRIAL_TYPE], "endpointId"),
 ];
 
@@ -65,7 +66,7 @@ fn field(name: &str) -> RefOr<Schema> {
             typed(Type::String).format(Some(SchemaFormat::KnownFormat(KnownFormat::DateTime))).into()
         }
         "amount" | "total" => integer().description(Some("In minor units.")).into(),
-        "entrants" | "from" | "quantity" | "rounds" | "sequence" | "to" => integer().into(),
+        "entrants" | "exclusion" | "from" | "quantity" | "rounds" | "sequence" | "to" => integer().into(),
         "passIds" | "seatIds" | "voidedPassIds" => ArrayBuilder::new().items(text()).into(),
         "areas" => ArrayBuilder::new().items(object("area quantity").build()).into(),
         "removed" => object("seatIds areas?").into(),

@@ -9,6 +9,7 @@ mod chart;
 mod check_in;
 mod crowd;
 mod disk_use;
+mod exclusion;
 mod failover;
 mod full_sale;
 mod gateway;
@@ -76,6 +77,8 @@ enum Benchmark {
     Tour(arrivals::tour::Sizes),
     /// A ballot with a million entries.
     Ballot(ballot::Sizes),
+    /// The latency of holds while a tout's 100,000 places are ended.
+    Exclusion(exclusion::Sizes),
     /// The first seconds of an on-sale.
     Opening(opening::Sizes),
     /// Password sign-ins, alone and during a sale opening.
@@ -136,6 +139,7 @@ async fn main() {
             Benchmark::Arrivals(sizes) => arrivals::run(&sizes).await,
             Benchmark::Tour(sizes) => arrivals::tour::run(&sizes).await,
             Benchmark::Ballot(sizes) => ballot::run(&sizes).await,
+            Benchmark::Exclusion(sizes) => exclusion::run(&sizes).await,
             Benchmark::Opening(sizes) => opening::run(&sizes).await,
             Benchmark::SignIns(sizes) => sign_ins::run(&sizes).await,
             Benchmark::Night(sizes) => full_sale::run(&sizes).await,

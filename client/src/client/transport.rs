@@ -138,6 +138,10 @@ impl<C: Connector> Client<C> {
         if let Some(token) = &self.rehearsal {
             request.headers_mut().insert(HeaderName::from_static("vestibule-rehearsal"), token.clone());
         }
+        if let Some(address) = &self.forwarded_for {
+            let name = if self.is_rehearsing() { "vestibule-rehearsal-address" } else { "x-forwarded-for" };
+            request.headers_mut().insert(HeaderName::from_static(name), address.clone());
+        }
         self.shared.http.request(request).await.map_err(|error| {
             let gateway = gateway.to_string();
             let reason = format_error_chain(&error);

@@ -1,8 +1,11 @@
 //! The command line of `vestibule rush`.
 
 use super::settling::SETTLE_MAX;
-use super::{Absences, Percent, RedirectReport, Redirects, RushOptions, RushReport, progress_bar, run_with_redirects};
-use crate::{Client, entropy_seed};
+use super::{
+    Absences, Percent, RedirectReport, Redirects, RushOptions, RushReport, TOUT_BUYERS_MAX, progress_bar,
+    run_with_redirects,
+};
+use crate::{Client, endpoints, entropy_seed};
 use futures::future::BoxFuture;
 use indicatif::ProgressBar;
 use std::time::Duration;
@@ -19,6 +22,12 @@ pub struct RushArgs {
     /// Number of buyers.
     #[arg(long, default_value_t = 2_000)]
     pub buyers: u32,
+    /// Number of further buyers who belong to a tout, so that staff can practise finding and excluding him. The showtime
+    /// must be a date of a tour with review. Networks show only if this machine is a trusted proxy of the gateways. Implies
+    /// `--allow-other-buyers`.
+    #[arg(long, value_name = "BUYERS", default_value_t = 0)]
+    #[arg(value_parser = clap::value_parser!(u32).range(..=i64::from(TOUT_BUYERS_MAX)))]
+    pub tout: u32,
     /// Maximum requests in flight; buyers waiting in the queue do not count.
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(1..=20_000))]
     pub concurrency: u32,
@@ -51,6 +60,7 @@ impl RushArgs {
     pub fn options(&self) -> RushOptions {
         RushOptions {
             buyers: self.buyers,
+            tout: self.tout,
             concurrency: self.concurrency,
             abandon: self.abandon.share(),
             decline: self.decline.share(),
@@ -91,7 +101,13 @@ impl RushArgs {
     async fn run(&self, absences: Absences, redirects: Redirects) -> RushResult {
         let options = self.options();
         let client = Client::new(&self.urls, options.client_settings(), options.seed)?;
-        let progress = if self.json { ProgressBar::hidden() } else { progress_bar(self.buyers) };
+        if options.tout > 0 {
+            let tour = client.call(&endpoints::GET_LINE, &options.showtime).await?.tour;
+            if !tour.is_some_and(|tour| tour.review) {
+                return Err("--tout needs a date of a tour that has review switched on".into());
+            }
+        }
+        let progress = if self.json { ProgressBar::hidden() } else { progress_bar(options.all_buyers()) };
         let settling = if redirects.is_enabled() { SETTLE_MAX } else { Duration::ZERO };
         let limit = options.time_limit + settling + options.wait_expiry + FINAL_CHECKS_TIMEOUT;
         match tokio::time::timeout(limit, run_with_redirects(client, options, absences, redirects, progress)).await {

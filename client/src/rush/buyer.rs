@@ -8,7 +8,7 @@ use super::script::Script;
 use crate::bodies::orders::OrderBody;
 use crate::bodies::queue::TicketBody;
 use crate::client::Connector;
-use crate::{Client, Error, PaymentStatus, Token, endpoints};
+use crate::{Client, Error, PaymentStatus, TicketState, Token, endpoints};
 
 pub(super) struct Buyer<'a, C> {
     pub(super) rush: &'a LoadTest<C>,
@@ -34,6 +34,32 @@ impl From<Outcome> for Stop {
 }
 
 impl<C: Connector> Buyer<'_, C> {
+    pub(super) const fn is_tout(&self) -> bool {
+        self.rush.options.is_tout(self.number)
+    }
+
+    /// Whether an exclusion is the reason for this stop. Only a run with a tout expects one.
+    pub(super) async fn is_excluded(&self, stop: &Stop) -> bool {
+        if self.rush.options.tout == 0 {
+            return false;
+        }
+        match stop {
+            Stop::At(Outcome::Excluded) => true,
+            Stop::Failed(_, error) if error.code() == Some("excluded") => true,
+            Stop::At(Outcome::Missed | Outcome::SessionOver | Outcome::HoldRanOut) => self.has_lost_place().await,
+            Stop::Failed(_, error) if matches!(status_of(error), Some(409 | 410)) => self.has_lost_place().await,
+            Stop::At(_) | Stop::Failed(..) => false,
+        }
+    }
+
+    /// Whether the buyer's place was given up by somebody else.
+    async fn has_lost_place(&self) -> bool {
+        let Some(ticket) = &self.ticket else { return false };
+        let read = || self.client.ticket(&self.access, &self.rush.options.showtime, &ticket.ticket_id);
+        let (now, ..) = self.rush.step_with_retry(Step::Check, read).await;
+        now.is_ok_and(|now| now.state == TicketState::Left)
+    }
+
     /// Cancels the order and leaves the queue.
     pub(super) async fn cancel(&mut self, order: &OrderBody, record: usize) -> Result<Outcome, Stop> {
         let key = self.client.new_key();

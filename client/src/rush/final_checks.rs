@@ -106,7 +106,7 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: D
             fifo: rush.fifo,
             has_queue: rush.has_queue,
             has_redirects: rush.redirects.is_enabled(),
-            allow_other_buyers: rush.options.not_alone,
+            allow_other_buyers: rush.options.not_alone || rush.options.tout > 0,
             staleness_max: rush.options.staleness_max,
             record,
             final_snapshot: last,
@@ -131,6 +131,10 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: D
             );
         }
         sleep(RECHECK_PAUSE).await;
+        // An exclusion may have refunded more orders meanwhile.
+        if rush.options.tout > 0 {
+            fetch_paid_orders(rush).await;
+        }
     }
 }
 

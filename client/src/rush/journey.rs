@@ -6,9 +6,9 @@ use super::buyer::{Buyer, Stop, ignore_gone, status_of};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Rejoin, Vanished};
 use super::report::{Outcome, Step};
 use super::script::{BuyerRng, Ending, Script};
-use super::{LoadTest, clock, fetch_seats, lock, payment_page};
+use super::{LoadTest, clock, fetch_seats, lock, payment_page, tout};
 use crate::bodies::holds::HoldBody;
-use crate::bodies::orders::OrderBody;
+use crate::bodies::orders::{OrderBody, PaidBody};
 use crate::bodies::queue::TicketBody;
 use crate::client::Connector;
 use crate::{Error, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, Shortage, TicketState, Token, endpoints};
@@ -37,12 +37,28 @@ pub(super) async fn run<C: Connector>(rush: Arc<LoadTest<C>>, number: u32) -> Ou
     let options = &rush.options;
     let mut script = Script::generate(options.seed, number, options.abandon, options.decline);
     let Some(client) = rush.await_arrival(number).await else { return Outcome::Unfinished };
-    let client = client.reseeded(script.rng.seed());
-    let absence = rush.absences.pick(BuyerRng::for_absence(options.seed, number), rush.has_queue);
+    let mut client = client.reseeded(script.rng.seed());
+    if let Some(address) = options.address_of(number) {
+        client = client.forwarding_for(address);
+    }
+    let mut absence = rush.absences.pick(BuyerRng::for_absence(options.seed, number), rush.has_queue);
+    if options.is_tout(number) {
+        script.party_size = rush.seats_per_hold_max.max(1) as usize;
+        script.ending = Ending::Pay;
+        absence = None;
+    }
     let mut buyer = Buyer { rush: &rush, client, script, absence, number, access: Token::new(""), ticket: None };
-    match buyer.run_script().await {
-        Ok(outcome) | Err(Stop::At(outcome)) => outcome,
-        Err(Stop::Failed(step, error)) => {
+    let stop = match buyer.run_script().await {
+        Ok(outcome) => Stop::At(outcome),
+        Err(stop) => stop,
+    };
+    if buyer.is_excluded(&stop).await {
+        rush.record().excluded.push(number);
+        return Outcome::Excluded;
+    }
+    match stop {
+        Stop::At(outcome) => outcome,
+        Stop::Failed(step, error) => {
             rush.record().unexpected(format!("buyer {number}, {step}: {error}"));
             Outcome::Failed
         }
@@ -99,7 +115,14 @@ impl<C: Connector> Buyer<'_, C> {
         let ticket = ticket.map_err(|error| Stop::Failed("join", error))?;
         let join = {
             let mut record = self.rush.record();
-            record.joins.push(Join { number: ticket.number, place: ticket.place, waited_until: None, sent, acked });
+            record.joins.push(Join {
+                buyer: self.number,
+                number: ticket.number,
+                place: ticket.place,
+                waited_until: None,
+                sent,
+                acked,
+            });
             record.joins.len() - 1
         };
         self.ticket = Some(ticket.clone());
@@ -181,11 +204,11 @@ impl<C: Connector> Buyer<'_, C> {
             {
                 let mut record = self.rush.record();
                 // Skip buyers who rejoined: the cursor has already passed their position.
-                if last_rejoin.is_none() {
+                if last_rejoin.is_none() && !self.rush.may_restore_turns() {
                     record.check_implied_cursor(&now, requested, self.rush.options.staleness_max);
                 }
                 record.joins[join].place = now.place;
-                if now.state == TicketState::Waiting {
+                if now.state == TicketState::Waiting && !self.rush.may_restore_turns() {
                     match last_rejoin {
                         Some(last_rejoin) => record.completed_rejoins[last_rejoin].waited_until = Some(requested),
                         None => record.joins[join].waited_until = Some(requested),
@@ -307,7 +330,8 @@ impl<C: Connector> Buyer<'_, C> {
                 }
                 // The sale restricts the number or choice of seats, so retry with fewer or different seats.
                 Err(Error::Refused(problem)) if matches!(problem.status, 409 | 422) => {
-                    party = (party - 1).max(1);
+                    // Large parties shrink faster, because a tout starts with all that a hold allows.
+                    party = (party - 1).min(party / 2 + 2).max(1);
                     conflicts += 1;
                 }
                 Err(Error::Refused(problem)) if matches!(problem.status, 401 | 403 | 410) => {
@@ -353,7 +377,8 @@ impl<C: Connector> Buyer<'_, C> {
         }
 
         // The limit per address must not count an earlier run's orders.
-        let email = format!("buyer-{}-{}@example.org", self.number, hold.hold_id.0);
+        let domain = if self.is_tout() { tout::MAIL_DOMAIN } else { "example.org" };
+        let email = format!("buyer-{}-{}@{domain}", self.number, hold.hold_id.0);
         let key = self.client.new_key();
         let (order, ..) = self
             .rush
@@ -367,7 +392,11 @@ impl<C: Connector> Buyer<'_, C> {
             order => self.record_end(record, order.map_err(|error| Stop::Failed("order", error)), HoldEnd::Left)?,
         };
 
-        if let Some(behaviour) = self.rush.redirects.pick(BuyerRng::for_redirect(self.rush.options.seed, self.number)) {
+        // The sandbox's page has no fingerprints, so the tout always pays with a token.
+        if !self.is_tout()
+            && let Some(behaviour) =
+                self.rush.redirects.pick(BuyerRng::for_redirect(self.rush.options.seed, self.number))
+        {
             return payment_page::visit(self, &order, behaviour, record).await;
         }
         match self.script.ending {
@@ -395,13 +424,15 @@ impl<C: Connector> Buyer<'_, C> {
 
     /// Pays with a good card, and records the order as paid.
     async fn pay_with_good_card(&mut self, hold: HoldBody, order: OrderBody, record: usize) -> Result<(), Stop> {
-        let status = self.pay(&order, GOOD_CARD, record).await?;
+        let card = if self.is_tout() { tout::CARD } else { GOOD_CARD };
+        let status = self.pay(&order, card, record).await?;
         if status != PaymentStatus::Succeeded {
             return Err(self.unexpected_status("a good card", status));
         }
         let mut facts = self.rush.record();
         facts.holds[record].end = HoldEnd::Paid;
         facts.orders.push(OrderRecord {
+            buyer: self.number,
             order: order.order_id,
             access: self.access.clone(),
             seats: hold.seats.iter().map(|seat| seat.id.clone()).collect(),
@@ -416,6 +447,14 @@ impl<C: Connector> Buyer<'_, C> {
         let (response, ..) =
             self.rush.step_with_retry(Step::Pay, || self.client.pay(&self.access, &order.order_id, card, &key)).await;
         match response {
+            // The payment of a barred card, or of an order that an exclusion has just cancelled, is refunded.
+            Ok(PaidBody { status: PaymentStatus::Succeeded, order, .. })
+                if self.rush.options.tout > 0 && order.state != OrderState::Completed =>
+            {
+                self.end_hold(record, HoldEnd::Expired);
+                self.leave().await?;
+                Err(if clock::now() < order.pay_by { Outcome::Excluded } else { Outcome::HoldRanOut }.into())
+            }
             Ok(payment) => Ok(payment.status),
             Err(error) => {
                 // Fetch the order to find out whether it was paid in time.

@@ -15,12 +15,12 @@
 //! buyer's number; the outcome also depends on other buyers. Buyers who disconnect leave their hold and session to
 //! expire. With [`Absences`], some buyers drop out before holding a seat, and some miss their turn and rejoin. With
 //! [`Redirects`], buyers pay on the sandbox's page, provider webhooks are unreliable, and some buyers leave before or
-//! after paying.
+//! after paying. With a [`tout`](RushOptions::tout), more buyers belong to one person, whom staff may exclude meanwhile.
 //!
 //! Afterwards, the recorded responses are compared with the state that the public API reports. Each check reports how
 //! many observations it examined, because a check with no observations passes trivially.
 //!
-//! In reading order: [`options`](RushOptions); `script`, `absence` and `redirect` (buyer behaviour); `buyer`, `journey`
+//! In reading order: [`options`](RushOptions); `script`, `absence`, `redirect` and `tout` (buyer behaviour); `buyer`, `journey`
 //! and `payment_page` (their steps); `stock` (cached seat states); `record` (all responses); `settling` (waits for
 //! pending payments); `final_checks` and `check_input` (the final state); `reconcile` and `payment_checks` (the
 //! invariants); `report` and `redirect_report`. `ramp` and `timeline` serve `vestibule rehearse`.
@@ -48,6 +48,7 @@ mod settling;
 mod stock;
 mod tally;
 mod timeline;
+mod tout;
 
 pub use absence::{AbsenceArgs, Absences};
 pub use args::RushArgs;
@@ -58,6 +59,7 @@ pub use redirect_report::{RedirectReport, RedirectStats};
 pub use report::{Check, Outcome, RushReport, SeatStats, Step, StepStats, Violation};
 pub use tally::SeatTally;
 pub use timeline::{Timeline, TimelineSecond};
+pub use tout::{TOUT_BUYERS_MAX, ToutStats};
 
 use crate::client::Connector;
 use crate::{Client, Error, Settings, ShowtimeId, endpoints};
@@ -86,6 +88,9 @@ pub struct RushOptions {
     pub showtime: ShowtimeId,
     /// The number of buyers.
     pub buyers: u32,
+    /// The number of further buyers who belong to a tout, at most [`TOUT_BUYERS_MAX`]. With any, staff may exclude buyers
+    /// and refund orders during the run, as if `not_alone` were set.
+    pub tout: u32,
     /// How many requests are in flight at once.
     pub concurrency: u32,
     /// The share of buyers, 0 to 1, who give up their held seats. Half release the hold, and half let it expire.
@@ -112,6 +117,7 @@ impl RushOptions {
         Self {
             showtime,
             buyers: 2_000,
+            tout: 0,
             concurrency: 200,
             abandon: 0.10,
             decline: 0.05,
@@ -191,8 +197,11 @@ async fn run_to_end<C: Connector>(rush: LoadTest<C>) -> Result<RedirectReport, E
         () = rush.keep_buyers_spread() => {}
         () = rush.run_buyers() => {}
     }
-    rush.ramp.iter().for_each(|ramp| ramp.timeline.finish());
     let buying = rush.started.elapsed();
+    if let Some(ramp) = &rush.ramp {
+        ramp.timeline.finish();
+        ramp.timeline.wait_for_staff().await;
+    }
     settling::wait_for_payments(&rush).await;
     final_checks::wait_for_expiry(&rush).await;
     rush.stop.send_replace(true);
@@ -218,6 +227,7 @@ struct LoadTest<C> {
     has_queue: bool,
     /// Whether queue positions follow join order.
     fifo: bool,
+    seats_per_hold_max: u32,
     request_slots: Semaphore,
     seat_cache: Mutex<SeatCache>,
     record: Mutex<Record>,
@@ -244,6 +254,7 @@ impl<C: Connector> LoadTest<C> {
         Ok(Self {
             has_queue: status.method != "passthrough",
             fifo: status.method == "fifo",
+            seats_per_hold_max: status.max_seats_per_hold,
             request_slots: Semaphore::new(options.concurrency.max(1) as usize),
             client,
             options,
@@ -280,7 +291,8 @@ impl<C: Connector> LoadTest<C> {
     /// Runs all buyers until they finish or the time limit is reached.
     async fn run_buyers(self: &Arc<Self>) {
         let mut buyers = JoinSet::new();
-        for number in 0..self.options.buyers {
+        let touts = self.options.buyers..self.options.all_buyers();
+        for number in touts.chain(0..self.options.buyers) {
             buyers.spawn(journey::run(self.clone(), number));
         }
         let limit = sleep(self.options.time_limit);
@@ -375,12 +387,19 @@ impl<C: Connector> LoadTest<C> {
         lock(&self.record)
     }
 
-    /// Whether buyers should stop waiting: all seats are sold, or none has been available for `wait_expiry`.
+    /// Whether staff may give turns back, which puts places ahead of the queue's cursor again.
+    fn may_restore_turns(&self) -> bool {
+        self.options.tout > 0 && !self.client.is_rehearsing()
+    }
+
+    /// Whether buyers should stop waiting: no seat is free, and none can come back or has done so for `wait_expiry`.
     fn is_sold_out(&self) -> bool {
         let stock = self.seat_cache();
         let counts = stock.counts();
         let none_for = stock.empty_since().map(|since| since.elapsed());
-        !stock.has_any_left() && (counts.held == 0 || none_for.is_some_and(|span| span >= self.options.wait_expiry))
+        // A tout's seats come back if he is excluded.
+        let may_come_back = counts.held > 0 || self.options.tout > 0;
+        !stock.has_any_left() && (!may_come_back || none_for.is_some_and(|span| span >= self.options.wait_expiry))
     }
 }
 

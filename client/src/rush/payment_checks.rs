@@ -127,6 +127,7 @@ mod tests {
         let euros = |amount: i64| MoneyBody { amount, currency: "EUR".to_owned() };
         let [captured, refunded] = order;
         let visit = PaymentVisit {
+            buyer: 0,
             order: "order_1".into(),
             access: Token::new("token"),
             total: euros(10),

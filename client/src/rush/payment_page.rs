@@ -52,6 +52,7 @@ pub(super) async fn visit<C: Connector>(
     let visit = {
         let mut record = buyer.rush.record();
         record.visits.push(PaymentVisit {
+            buyer: buyer.number,
             order: order.order_id.clone(),
             access: buyer.access.clone(),
             total: order.total.clone(),

@@ -44,7 +44,7 @@ impl<C: Connector> LoadTest<C> {
     /// Waits until this buyer arrives. Returns the buyer's client, or `None` at the time limit.
     pub(super) async fn await_arrival(&self, number: u32) -> Option<&Client<C>> {
         let Some(Ramp { clients, duration, .. }) = &self.ramp else { return Some(&self.client) };
-        let delay = duration.mul_f64(f64::from(number) / f64::from(self.options.buyers));
+        let delay = duration.mul_f64(self.options.arrival_of(number));
         self.pause(delay).await.then(|| &clients[number as usize % clients.len()])
     }
 

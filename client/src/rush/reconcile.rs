@@ -468,6 +468,7 @@ mod tests {
         };
         let states = seats.iter().map(|seat| (seat.clone(), state(seat))).collect();
         let order = OrderRecord {
+            buyer: 0,
             order: OrderId("order_1".to_owned()),
             access: Token::new("token"),
             seats: seats.clone(),

@@ -22,6 +22,8 @@ pub(super) struct Record {
     pub(super) holds: Vec<HoldRecord>,
     pub(super) orders: Vec<OrderRecord>,
     pub(super) visits: Vec<PaymentVisit>,
+    /// The numbers of the buyers whom an exclusion has stopped.
+    pub(super) excluded: Vec<u32>,
     /// The queue cursor's high-water marks, each with the time it was observed.
     pub(super) cursor_marks: Vec<(Instant, u64)>,
     /// Violations in which a ticket response implied that the queue cursor had moved backwards.
@@ -81,6 +83,7 @@ impl Record {
 /// A buyer joined the queue.
 #[derive(Debug, Clone)]
 pub(super) struct Join {
+    pub(super) buyer: u32,
     pub(super) number: u64,
     /// The queue position. `None` until the queue opens.
     pub(super) place: Option<u64>,
@@ -173,6 +176,7 @@ pub(super) struct Vanished {
 /// A paid order.
 #[derive(Debug, Clone)]
 pub(super) struct OrderRecord {
+    pub(super) buyer: u32,
     pub(super) order: OrderId,
     pub(super) access: Token,
     /// The seats that were held for the order.
@@ -216,6 +220,7 @@ impl OrderRecord {
 /// An order whose buyer went to the provider's page.
 #[derive(Debug, Clone)]
 pub(super) struct PaymentVisit {
+    pub(super) buyer: u32,
     pub(super) order: OrderId,
     pub(super) access: Token,
     pub(super) total: MoneyBody,

@@ -4,6 +4,7 @@ use super::RushOptions;
 use super::SeatTally;
 use super::check_input::CheckInput;
 use super::record::HoldEnd;
+use super::tout::ToutStats;
 use crate::ClientStats;
 use hdrhistogram::Histogram;
 use serde::Serialize;
@@ -19,7 +20,7 @@ pub struct RushReport {
     pub showtime_id: String,
     /// The seed of all random choices.
     pub seed: u64,
-    /// The number of buyers.
+    /// The number of buyers, including the tout's.
     pub buyers: u32,
     /// The number of requests in flight at once.
     pub concurrency: u32,
@@ -39,6 +40,9 @@ pub struct RushReport {
     pub paid: BTreeMap<String, i64>,
     /// Seat counts before and after the load test.
     pub seats: SeatStats,
+    /// What the tout got, if there was one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tout: Option<ToutStats>,
     /// Requests, retries and errors.
     pub http: ClientStats,
     /// How long each step took.
@@ -143,6 +147,8 @@ pub enum Outcome {
     Gone,
     /// Left the queue before holding seats.
     Left,
+    /// Was stopped by an exclusion, or paid with a barred card.
+    Excluded,
 }
 
 /// A step whose time is measured.
@@ -262,7 +268,7 @@ impl RushReport {
         Self {
             showtime_id: options.showtime.0.clone(),
             seed: options.seed,
-            buyers: options.buyers,
+            buyers: options.all_buyers(),
             concurrency: options.concurrency,
             buying_seconds: buying.as_secs_f64(),
             elapsed_seconds: elapsed.as_secs_f64(),
@@ -278,6 +284,7 @@ impl RushReport {
                 holds_left_behind: vanished().count() as u64,
                 holds_still_running: vanished().filter(|vanished| !vanished.gone).count() as u64,
             },
+            tout: ToutStats::new(options, record),
             http,
             steps,
             checks,
@@ -319,6 +326,9 @@ impl RushReport {
         writeln!(f, "  {} orders paid for {paid} seats: {}", self.orders_paid, money.join(", "))?;
         writeln!(f, "  {holds_left_behind} holds left behind, {holds_still_running} of them still running")?;
         writeln!(f, "  {} holds refused because a seat was taken", self.conflicts)?;
+        if let Some(tout) = &self.tout {
+            writeln!(f, "{tout}")?;
+        }
         let ClientStats { attempts, turned_away, unanswered, failovers } = self.http;
         writeln!(
             f,

@@ -43,7 +43,14 @@ pub(super) async fn wait_for_payments<C: Connector>(rush: &LoadTest<C>) {
             let order = visit.order.clone();
             let access = visit.access.clone();
             let paid = visit.total.clone();
-            record.orders.push(OrderRecord { order, access, seats: hold.seats.clone(), paid, fetched: None });
+            record.orders.push(OrderRecord {
+                buyer: visit.buyer,
+                order,
+                access,
+                seats: hold.seats.clone(),
+                paid,
+                fetched: None,
+            });
         }
     }
 }

@@ -6,11 +6,16 @@ use super::report::{Step, StepLatencies, StepStats};
 use crate::ClientStats;
 use std::sync::Mutex;
 use std::time::Duration;
+use tokio::sync::{RwLock, RwLockReadGuard};
 use tokio::time::Instant;
 
 /// The latencies, errors and sales of a [ramped](super::run_ramped) load test, from the first buyer to the last.
 #[derive(Default)]
-pub struct Timeline(Mutex<State>);
+pub struct Timeline {
+    state: Mutex<State>,
+    /// Staff hold a read guard while they may still change orders.
+    staff: RwLock<()>,
+}
 
 /// One second of a load test. It is longer if the load generator was too busy to end it on time.
 #[derive(Debug, Clone, Copy, Default)]
@@ -45,6 +50,7 @@ pub(super) struct TimelineSample {
 #[derive(Default)]
 struct State {
     started: Option<Instant>,
+    is_finished: bool,
     seconds: Vec<TimelineSecond>,
     sold_out_after: Option<Duration>,
     current: TimelineSecond,
@@ -57,17 +63,31 @@ struct State {
 impl Timeline {
     /// The time since the first buyer arrived. `None` before that.
     pub fn elapsed(&self) -> Option<Duration> {
-        lock(&self.0).started.map(|started| started.elapsed())
+        lock(&self.state).started.map(|started| started.elapsed())
     }
 
     /// The seconds that have ended.
     pub fn seconds(&self) -> Vec<TimelineSecond> {
-        lock(&self.0).seconds.clone()
+        lock(&self.state).seconds.clone()
     }
 
     /// The time until every seat on public sale was held or sold for the first time.
     pub fn sold_out_after(&self) -> Option<Duration> {
-        lock(&self.0).sold_out_after
+        lock(&self.state).sold_out_after
+    }
+
+    /// Whether the last buyer has finished.
+    pub fn is_finished(&self) -> bool {
+        lock(&self.state).is_finished
+    }
+
+    /// Delays the final checks until the guard is dropped, for a caller who changes orders during the load test.
+    pub async fn delay_final_checks(&self) -> RwLockReadGuard<'_, ()> {
+        self.staff.read().await
+    }
+
+    pub(super) async fn wait_for_staff(&self) {
+        drop(self.staff.write().await);
     }
 
     pub(super) fn add(&self, step: Step, slot_wait: Duration, latency: Duration) {
@@ -76,13 +96,13 @@ impl Timeline {
             Step::Look | Step::Hold | Step::Order | Step::Pay | Step::Release | Step::Cancel => Step::Hold,
             Step::Line | Step::Status | Step::Probe | Step::Check => return,
         };
-        let mut state = lock(&self.0);
+        let mut state = lock(&self.state);
         state.latencies.add(class, latency);
         state.current.slot_wait_max = state.current.slot_wait_max.max(slot_wait);
     }
 
     pub(super) fn sample(&self, sample: TimelineSample) {
-        let mut state = lock(&self.0);
+        let mut state = lock(&self.state);
         let at = state.started.get_or_insert_with(Instant::now).elapsed();
         state.sold_out_after = state.sold_out_after.or(sample.is_sold_out.then_some(at));
         state.http[1] = sample.http;
@@ -95,7 +115,8 @@ impl Timeline {
 
     /// Ends the last, partial second.
     pub(super) fn finish(&self) {
-        let mut state = lock(&self.0);
+        let mut state = lock(&self.state);
+        state.is_finished = true;
         if !state.current.at.is_zero() {
             state.end_second();
         }

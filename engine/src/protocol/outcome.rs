@@ -189,4 +189,9 @@ pub enum Outcome {
         /// The tour.
         tour: crate::TourId,
     },
+    /// An exclusion is stored, and its first step is due.
+    ExclusionBegun {
+        /// Its number.
+        exclusion: crate::ExclusionNumber,
+    },
 }

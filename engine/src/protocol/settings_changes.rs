@@ -127,6 +127,7 @@ impl RoundSettings {
             changed(self.ballot_turn, after.ballot_turn).flatten().map(|turn| TourChange::SetBallotTurn(id, turn)),
             changed(self.tour_limit(), after.tour_limit()).map(TourChange::SetLimit),
             changed(self.cap, after.cap).map(|cap| TourChange::SetCap(id.own_queue(), cap)),
+            changed(self.tour_has_review, after.tour_has_review).map(TourChange::SetReview),
         ];
         Ok(changes.into_iter().flatten().collect())
     }

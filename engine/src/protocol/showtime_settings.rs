@@ -132,6 +132,8 @@ patchable! {
         tour_counts_addresses: bool => TourCountsAddresses;
         /// The most that the round may sell.
         cap: Option<crate::RoundCap> => Cap;
+        /// Whether the tour collects signals and cards.
+        tour_has_review: bool => TourHasReview;
     }
 }
 

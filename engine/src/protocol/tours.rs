@@ -154,6 +154,21 @@ pub enum TourChange {
     CreateCapped(OrganisationId, TourLimit, Vec<CappedRound>),
     /// Like [`Self::AddRound`], so that a round that opens at once is never without its cap. Needs level 7.
     AddCappedRound(CappedRound),
+    /// Starts or stops collecting [signals](crate::Signals) and cards. Those that were collected stay. Needs level 7.
+    SetReview(bool),
+    /// Stores an exclusion, which the shard then carries out in steps. Returns
+    /// [`Outcome::ExclusionBegun`](crate::Outcome::ExclusionBegun). Needs level 7.
+    Exclude(crate::NewExclusion),
+    /// Stops an exclusion, and readmits all its people in steps. Idempotent. Needs level 7.
+    UndoExclusion(crate::ExclusionNumber),
+    /// Lifts the bars on one person of an exclusion, and gives them their places or turns back. Idempotent. Needs level 7.
+    Readmit(crate::ExclusionNumber, crate::UserId),
+    /// Also bars the [inbox](crate::AddressKey::of_inbox) of a barred person's account, which another shard stores. A relay
+    /// sends it. It does nothing if the person is not barred. Needs level 7.
+    BarAddress(crate::UserId, crate::AddressKey),
+    /// Gives an ended place back. If the queue has passed its position, it is called before everybody who waits further
+    /// behind. Needs level 7.
+    RestoreTurn(crate::TicketId),
 }
 
 impl TourChange {
@@ -165,6 +180,12 @@ impl TourChange {
                 | Self::RemoveRound(_)
                 | Self::CreateCapped(..)
                 | Self::AddCappedRound(_)
+                | Self::SetReview(_)
+                | Self::Exclude(_)
+                | Self::UndoExclusion(_)
+                | Self::Readmit(..)
+                | Self::BarAddress(..)
+                | Self::RestoreTurn(_)
         )
     }
 
@@ -263,6 +284,10 @@ pub struct TourStatus {
     pub rounds: Vec<RoundStatus>,
     /// The dates that are on sale, in order of id.
     pub dates: Vec<DateStatus>,
+    /// Whether the tour collects [signals](crate::Signals) and cards, which buyers must be told before they join.
+    pub has_review: bool,
+    /// The number of places that its exclusions have ended. When it changes, a cached place may have ended.
+    pub excluded_places: u32,
 }
 
 /// One round of a tour.

@@ -208,6 +208,8 @@ pub enum EntryEnding {
     OverLimit,
     /// Staff took the buyer's access code away.
     Revoked,
+    /// Staff excluded the buyer from the tour.
+    Excluded,
 }
 
 /// What is left of an entry with an email address for [`ENDED_ENTRY_RETENTION`] after its end.

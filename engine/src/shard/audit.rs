@@ -39,6 +39,9 @@ impl Shard {
         self.audit_tours()?;
         self.audit_holds()?;
         self.audit_round_places()?;
+        self.audit_review()?;
+        self.audit_place_history()?;
+        self.audit_exclusions()?;
         self.audit_waitlists()?;
         self.audit_offers(|_| true)?;
         self.audit_waitlist_records()?;

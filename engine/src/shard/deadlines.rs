@@ -55,6 +55,10 @@ pub(crate) enum Due {
     CodeRelease(ShowtimeId),
     /// The email address of an ended waitlist entry is erased. The number is the entry's counter.
     EndedEntry(u64),
+    /// The next step of an exclusion bars, refunds or readmits people.
+    Exclusion(crate::TourId, crate::ExclusionNumber),
+    /// The signals of a round are deleted.
+    SignalExpiry(ShowtimeId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

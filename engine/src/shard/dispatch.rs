@@ -126,6 +126,8 @@ impl Shard {
             ShardCommand::FenceBookings(args) => Ok(self.fence_bookings(args)),
             ShardCommand::ChangeTour(args) => self.change_tour(args, events),
             ShardCommand::ChangeSettings(args) => self.change_settings(args, events),
+            ShardCommand::JoinRound(args) => self.join_round(args, events),
+            ShardCommand::RecordCardPayment(args) => self.record_card_payment(args, events),
         }
     }
 }

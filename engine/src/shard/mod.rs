@@ -18,6 +18,7 @@ mod counter;
 mod deadlines;
 mod dispatch;
 mod documents;
+mod exclusions;
 mod holds;
 pub(crate) mod identity;
 mod inventory;
@@ -44,6 +45,7 @@ mod rehearsal;
 mod relays;
 mod reports;
 mod restore;
+mod review;
 mod rooms;
 mod rows;
 mod sales;
@@ -52,6 +54,7 @@ mod shops;
 mod showtime;
 mod showtime_store;
 mod supply;
+mod support;
 mod tax;
 mod tours;
 mod waitlist;
@@ -126,6 +129,9 @@ pub struct Shard {
     receipts: tax::Receipts,
     purges: purge::Purges,
     tours: tours::Tours,
+    review: review::Review,
+    exclusions: exclusions::Exclusions,
+    place_history: support::PlaceHistory,
     shops: shops::ShopRecords,
     changes: shops::order_changes::ChangeTracker,
     attributes: StoredMap<ShowtimeId, attributes::ShowtimeAttributes>,
@@ -191,6 +197,9 @@ impl Shard {
             receipts: tax::Receipts::default(),
             purges: purge::Purges::default(),
             tours: tours::Tours::default(),
+            review: review::Review::default(),
+            exclusions: exclusions::Exclusions::default(),
+            place_history: support::PlaceHistory::default(),
             shops: shops::ShopRecords::default(),
             changes: shops::order_changes::ChangeTracker::default(),
             attributes: StoredMap::default(),
@@ -321,7 +330,8 @@ impl Shard {
                 Due::Order(_) | Due::Hold(_) if self.extend_while_frozen(due, &mut events) => {}
                 Due::Order(order) => self.expire_due_order(order, &mut events),
                 Due::Hold(hold) => self.expire_hold(hold, &mut events),
-                Due::Session(id, _) | Due::Claims(id, _) if self.extend_unusable_turn(id, due, &mut events) => {}
+                Due::Session(id, _) | Due::Claims(id, _) | Due::RecallClaim(id, _)
+                    if self.extend_unusable_turn(id, due, &mut events) => {}
                 Due::Session(showtime, ticket) => self.expire_session(showtime, ticket, &mut events),
                 Due::Claims(showtime, segment) => self.expire_claims(showtime, segment, &mut events),
                 Due::RecallClaim(showtime, ticket) => self.expire_recall(showtime, ticket, &mut events),
@@ -340,6 +350,8 @@ impl Shard {
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
                 Due::CodeRelease(showtime) => self.release_next_codes(showtime, &mut events),
+                Due::Exclusion(tour, number) => self.run_exclusion_step(tour, number, &mut events),
+                Due::SignalExpiry(round) => self.expire_signals(round),
             }
             self.make_offers(&mut events);
             self.reschedule_admission(&events);
@@ -496,6 +508,7 @@ impl StateMachine for Shard {
         // original reply.
         let has_ticket = match &args.command {
             ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
+            ShardCommand::JoinRound(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
             ShardCommand::Identity(args) => match **args {
                 crate::IdentityCommand::Qualify { showtime, user, .. } => {
                     self.showtime(showtime).ok()?.queue.ticket_of(user).is_some()

@@ -98,7 +98,7 @@ impl Shard {
             | Due::CodeRelease(_)
             | Due::WaitlistNotice(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
-            Due::Purge(_) => None,
+            Due::Purge(_) | Due::Exclusion(..) | Due::SignalExpiry(_) => None,
         }
     }
 
@@ -132,6 +132,7 @@ impl Shard {
                 return;
             }
             Due::Purge(_) | Due::AccessibleRelease(_) | Due::BasketRelease(_) => return,
+            Due::Exclusion(..) | Due::SignalExpiry(_) => return,
         };
         let hold = self.holds.get_mut(hold.counter()).expect("a live hold has a deadline");
         hold.expires_at = at;

@@ -120,6 +120,9 @@ impl Shard {
         self.freed.remove(&id);
         self.identity.remove_showtime(id);
         if let Some(tour) = self.tour_of_round(id) {
+            self.purge_review(tour);
+            self.purge_exclusions(tour);
+            self.place_history.purge(id);
             self.tours.all.remove(tour);
         }
         self.schedule_calling_round(id);

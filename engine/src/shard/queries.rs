@@ -148,6 +148,23 @@ impl Shard {
                 ShardAnswer::BallotEntry(self.ballot_entry(ticket).map(|entry| Box::new(entry.into())))
             }
             &ShardQuery::Entrant(ticket) => ShardAnswer::Entrant(self.ballot_entry(ticket).map(Box::new)),
+            &ShardQuery::BallotEntrants { round, after, limit } => return self.ballot_entrants(round, after, limit),
+            &ShardQuery::ReviewCutoff(tour) => ShardAnswer::ReviewCutoff(self.review_cutoff(tour)),
+            &ShardQuery::Signals { tour, kind, filter, from } => return self.signal_page(tour, kind, filter, from),
+            &ShardQuery::ReviewedOrders { tour, filter, from } => return self.reviewed_order_page(tour, filter, from),
+            &ShardQuery::GroupMembers { tour, filter, ref cutoff, from, limit } => {
+                return self.member_page(tour, filter, cutoff.clone(), from, limit);
+            }
+            ShardQuery::People(tour, keys) => return self.find_people(*tour, keys),
+            ShardQuery::Participants(tour, people) => return self.participants(*tour, people),
+            ShardQuery::ExclusionImpact(tour, people) => return self.exclusion_impact(*tour, people),
+            &ShardQuery::Exclusions(tour) => ShardAnswer::Exclusions(self.exclusion_views(tour)),
+            &ShardQuery::ExcludedPeople { tour, exclusion, after, limit } => {
+                ShardAnswer::ExcludedPeople(self.excluded_people(tour, exclusion, after, limit))
+            }
+            &ShardQuery::ExclusionNotice(tour, user) => {
+                ShardAnswer::ExclusionNotice(self.exclusion_notice(tour, user).map(Box::new))
+            }
             &ShardQuery::Passes { showtime, from } => ShardAnswer::Passes(self.pass_page(showtime, from)),
             ShardQuery::PricingOptions(id) => ShardAnswer::PricingOptions(self.pricing_options(*id).map(Box::new)),
             ShardQuery::PromoCodes(id) => ShardAnswer::PromoCodes(self.promo_codes(*id)),
@@ -256,6 +273,27 @@ impl Shard {
         })
     }
 
+    /// Answers with a list, in as many steps as it needs. `read` returns the value for one item, if it has one, and
+    /// spends its cost. `found` has the values of earlier steps.
+    pub(super) fn collect_in_steps<Item, Value: Send + 'static>(
+        &self,
+        mut items: impl Iterator<Item = Item> + Send + 'static,
+        read: impl Fn(&Self, Item, &mut QueryBudget) -> Option<Value> + Send + 'static,
+        mut found: Vec<Value>,
+        answer: fn(Vec<Value>) -> ShardAnswer,
+    ) -> QueryStep<Self> {
+        let mut budget = QueryBudget::new(&self.state.bounds);
+        while let Some(item) = items.next() {
+            found.extend(read(self, item, &mut budget));
+            if budget.is_spent() {
+                return QueryStep::More(Box::new(move |shard: &Self| {
+                    shard.collect_in_steps(items, read, found, answer)
+                }));
+            }
+        }
+        QueryStep::Answer(answer(found))
+    }
+
     /// An order with its refunded places and the buyer's name.
     pub(super) fn bought_view(&self, order: &OrderView) -> BoughtView {
         let number = order.order.counter();
@@ -263,16 +301,22 @@ impl Shard {
         BoughtView { order: order.clone(), refunded, name: self.names.get(number).cloned() }
     }
 
+    /// The state that a ticket's owner sees, which also says whether the queue has closed before their turn.
+    pub(super) fn ticket_state(&self, showtime: &Showtime, standing: TicketStanding) -> TicketState {
+        let is_closed = match standing {
+            TicketStanding::Waiting => showtime.queue.head.state == QueueState::Closed,
+            TicketStanding::Called { .. } => showtime.has_stopped_turns(),
+            _ => false,
+        };
+        if is_closed && self.state.rules().may_reopen { TicketState::Closed } else { standing.state() }
+    }
+
     /// The current view of a queue ticket, which must exist.
     pub(super) fn ticket_view(&self, showtime: &Showtime, number: TicketNumber) -> TicketView {
         let standing = showtime.queue.standing(number);
         let place = showtime.queue.public_position(number, showtime.sale().method);
-        let is_closed = self.state.rules().may_reopen
-            && match standing {
-                TicketStanding::Waiting => showtime.queue.head.state == QueueState::Closed,
-                TicketStanding::Called { .. } => showtime.has_stopped_turns(),
-                _ => false,
-            };
+        let state = self.ticket_state(showtime, standing);
+        let is_closed = state == TicketState::Closed;
         let ahead = if is_closed { None } else { place.map(|place| showtime.queue.ahead(place)) };
         // A ballot calls as turns end, over days, so its recent pace predicts nothing.
         let is_stalled = self.call_limit(showtime) == 0 || self.ballot(showtime.id).is_some();
@@ -284,7 +328,7 @@ impl Shard {
             queue: showtime.queue_id(),
             number,
             user: showtime.queue.owner(number).unwrap_or_default(),
-            state: if is_closed { TicketState::Closed } else { standing.state() },
+            state,
             place,
             ahead,
             eta_secs: if standing == TicketStanding::Waiting { ahead.and_then(eta) } else { None },

@@ -117,6 +117,7 @@ impl Shard {
         self.order_attributes.remove([counter]);
         self.shortfalls.remove([counter]);
         self.links.remove(counter);
+        self.remove_card(id);
         self.notifications.remove_language(id);
         self.counter.remove(id, organisation);
         self.shops.remove(order);

@@ -82,6 +82,17 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xdc, waitlist_records.priorities),
     table!(0xdd, waitlist_records.used_places),
     table!(0xde, waitlist_records.ended),
+    table!(0xe0, review.tours),
+    table!(0xe1, review.signals),
+    table!(0xe2, review.expiries),
+    table!(0xe3, review.cards),
+    table!(0xe4, exclusions.all),
+    table!(0xe5, exclusions.people),
+    table!(0xe6, exclusions.bars),
+    table!(0xe7, exclusions.barred_keys),
+    table!(0xe8, place_history.call_minutes),
+    table!(0xe9, place_history.earlier_tickets),
+    table!(0xea, place_history.restored_turns),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE
@@ -268,6 +279,8 @@ impl Shard {
         self.audit_holds().and_then(|()| self.audit_attributes()).map_err(corrupt_state)?;
         self.audit_passes().and_then(|()| self.audit_waitlist_records()).map_err(corrupt_state)?;
         self.audit_pricing().and_then(|()| self.audit_receipts()).map_err(corrupt_state)?;
+        self.audit_review().and_then(|()| self.audit_place_history()).map_err(corrupt_state)?;
+        self.audit_exclusions().map_err(corrupt_state)?;
         self.load_counter_index().map_err(corrupt_state)?;
         self.audit_waitlists().map_err(corrupt_state)
     }
@@ -283,6 +296,8 @@ impl Shard {
             .chain(self.phase_deadlines())
             .chain(self.basket_release_deadlines())
             .chain(self.code_release_deadlines())
+            .chain(self.exclusion_deadlines())
+            .chain(self.signal_deadlines())
             .chain(self.entry_end_deadlines());
         let mut deadlines = Deadlines::from_all(stored.chain(self.receipts.deadlines(self.state.group)).collect());
         for (counter, &at) in self.transactions.reminders.iter() {

@@ -128,6 +128,14 @@ impl Showtimes {
         self.map.range(ids).filter(|(_, slot)| !slot.is_closed()).map(|(_, slot)| slot.get(&self.bounds))
     }
 
+    /// Whether a user may have a ticket, an order or a waitlist entry in a showtime. This decompresses nothing.
+    pub(crate) fn may_know(&self, id: ShowtimeId, user: UserId) -> bool {
+        match self.map.get(&id) {
+            Some(Slot::Compressed(compressed)) => compressed.may_contain_user(user),
+            slot => slot.is_some(),
+        }
+    }
+
     /// Whether a showtime is unchanged since `before`.
     pub(crate) fn is_idle(&self, id: ShowtimeId, before: Timestamp) -> bool {
         self.map.get(&id).is_none_or(|slot| slot.is_idle(before))

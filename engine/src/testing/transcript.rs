@@ -117,7 +117,10 @@ fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
         Refusal::DuplicateRefund => Some(Refusal::EditConflict),
         Refusal::EditConflict => Some(Refusal::CapReached { available: MARK }),
         Refusal::CapReached { .. } => Some(Refusal::SeatsPromised { available: MARK }),
-        Refusal::SeatsPromised { .. } => None,
+        Refusal::SeatsPromised { .. } => Some(Refusal::Excluded),
+        Refusal::Excluded => Some(Refusal::NoSuchExclusion),
+        Refusal::NoSuchExclusion => Some(Refusal::TurnNotRestorable(crate::TurnObstacle::NotEnded)),
+        Refusal::TurnNotRestorable(_) => None,
     }
 }
 

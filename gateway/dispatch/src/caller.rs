@@ -5,7 +5,7 @@ use crate::error::ApiError;
 use axum::Router;
 use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{ConnectInfo, Request};
-use axum::http::{Extensions, HeaderMap, HeaderValue, header};
+use axum::http::{Extensions, HeaderMap, HeaderName, HeaderValue, header};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
@@ -43,6 +43,8 @@ pub type StreamPermit = BoxStream<'static, ()>;
 pub struct Dispatcher {
     api: Router,
     open_stream: Arc<dyn Fn() -> Option<StreamPermit> + Send + Sync>,
+    /// A request header that reaches the API besides [`REQUEST_HEADERS`].
+    label_header: Option<HeaderName>,
     /// The permit to parse a large list of seats.
     pub(crate) large_reads: Arc<Semaphore>,
 }
@@ -50,12 +52,22 @@ pub struct Dispatcher {
 impl Dispatcher {
     /// Takes the gateway's router, and a function that returns `None` if the gateway has too many streams.
     pub fn new(api: Router, open_stream: impl Fn() -> Option<StreamPermit> + Send + Sync + 'static) -> Self {
-        Self { api, open_stream: Arc::new(open_stream), large_reads: Arc::new(Semaphore::new(1)) }
+        Self { api, open_stream: Arc::new(open_stream), label_header: None, large_reads: Arc::new(Semaphore::new(1)) }
+    }
+
+    /// Also passes on the header in which a proxy labels a request for review, if the gateway has one.
+    pub fn with_label_header(self, label_header: Option<HeaderName>) -> Self {
+        Self { label_header, ..self }
     }
 
     /// The sender of the outer request that has these headers and extensions.
     pub fn caller(&self, outer: &HeaderMap, extensions: &Extensions) -> Caller {
-        let headers = select(outer, &REQUEST_HEADERS);
+        let mut headers = select(outer, &REQUEST_HEADERS);
+        if let Some(name) = &self.label_header
+            && let Some(value) = outer.get_all(name).iter().next_back()
+        {
+            headers.insert(name, value.clone());
+        }
         let peer = extensions.get().copied();
         Caller { dispatcher: self.clone(), headers, peer, response_headers: Arc::default() }
     }

@@ -1,7 +1,7 @@
 //! A cache of public pages and waiting pages, rendered once per change.
 //!
 //! A cached page is used only if all its inputs are equal, so it is never stale. Placeholders stand for the values that
-//! differ between visitors: the form key, a queue page's query string, and a waiting visitor's ticket and position.
+//! differ between visitors: the form key, a queue page's query string, and a visitor's ticket, reference and position.
 
 use crate::common::shared_body::SharedBody;
 use lru::LruCache;
@@ -85,7 +85,7 @@ impl PageCache {
         };
         // This makes every test that opens a queue page a test of the placeholders.
         let expected = cfg!(debug_assertions).then(|| render_page(queue, &frame)).transpose()?;
-        let body = if queue.ticket.is_some() {
+        let body = if queue.ticket.is_some() || queue.reference.is_some() {
             let values = queue.personal_values(&frame)?;
             match queue.anonymise(&mut frame, self.secret) {
                 None => return render_page(queue, &frame).map(PageBody::Private),

@@ -38,6 +38,8 @@ pub(crate) enum Feature {
     PlanShapes,
     /// The directory refuses to give an organisation the name of another one.
     UniqueOrganisationNames,
+    /// A tour can collect signals, exclude people and give turns back.
+    Review,
 }
 
 impl Feature {
@@ -52,6 +54,7 @@ impl Feature {
             | Self::PlanShapes
             | Self::UniqueOrganisationNames
             | Self::RoundCaps
+            | Self::Review
             | Self::ExpectedBuyers
             | Self::SettingsPatches => 7,
         }
@@ -104,6 +107,7 @@ mod tests {
                 (Feature::Reissue, rules.reissues_tickets),
                 (Feature::KeyOwners, rules.ties_keys_to_members),
                 (Feature::AddressCorrection, rules.corrects_unconfirmed_addresses),
+                (Feature::Review, rules.records_place_history),
                 (Feature::PlanShapes, rules.plans_have_shapes),
                 (Feature::ExpectedBuyers, rules.spreads_by_demand),
                 (Feature::UniqueOrganisationNames, rules.has_unique_organisation_names),

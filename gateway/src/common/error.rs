@@ -173,6 +173,8 @@ pub(crate) enum ServiceError {
     NoSuchEndpoint,
     #[error("there is no such room")]
     NoSuchRoom,
+    #[error("there is no such tour")]
+    NoSuchTour,
 
     // Cluster administration.
     #[error("this gateway is not configured to manage the cluster")]
@@ -301,7 +303,7 @@ impl ServiceError {
             Self::WrongBeacon(_) => Code::WrongBeacon,
             Self::UnknownCard => Code::UnknownCard,
             Self::PaymentRefused => Code::PaymentRefused,
-            Self::NoSuchAccount => Code::NotFound,
+            Self::NoSuchAccount | Self::NoSuchTour => Code::NotFound,
             Self::InvalidWebhook(_) => Code::InvalidNotice,
             Self::BadStatement(_) => Code::UnreadableFile,
             Self::ProviderUnavailable => Code::ProviderUnavailable,

@@ -28,6 +28,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("entries of the waitlist", "a waitlist can have at most {max} entries: choose another showtime"),
     (ENTRY_CODES, "a ticket can have at most {max} entry codes, and restores skip some: refund it and sell again"),
     ("events", "a cluster can have at most {max} events: delete an unused one"),
+    ("exclusions of the tour", "a tour can have at most {max} exclusions: refund further orders one by one"),
     ("former ticket types", "ticket types can be renamed at most {max} times once they are sold: add another type"),
     ("former selves of the account", "an account can take over at most {max} guests per shard: sign in before buying"),
     ("invitation codes", "a showtime can have at most {max} invitation codes: add fewer, or use the existing ones"),

@@ -19,6 +19,7 @@ pub(crate) mod list_lines;
 pub(crate) mod metrics;
 pub(crate) mod node_control;
 pub(crate) mod optimistic;
+pub(crate) mod origin;
 pub(crate) mod promo_guesses;
 pub(crate) mod retry_after;
 pub(crate) mod secret;

@@ -73,30 +73,9 @@ impl Table {
     /// The whole file. `now` is stored in it as its creation time.
     pub(crate) fn write(&self, kind: ExportFormat, now: Timestamp) -> Result<Vec<u8>, ServiceError> {
         match kind {
-            ExportFormat::Csv => self.csv().map_err(ServiceError::internal),
+            ExportFormat::Csv => csv_part(Some(&self.heads), &self.rows, self.language),
             ExportFormat::Xlsx => self.xlsx(now).map_err(ServiceError::internal),
         }
-    }
-
-    fn csv(&self) -> Result<Vec<u8>, csv::Error> {
-        // Spreadsheets in countries with a decimal comma split cells at semicolons.
-        let (delimiter, point) = if self.language == Language::German { (b';', ",") } else { (b',', ".") };
-        let mut writer = csv::WriterBuilder::new();
-        writer.delimiter(delimiter);
-        let writer = writer.terminator(csv::Terminator::CRLF).quote_style(csv::QuoteStyle::NonNumeric);
-        // The byte order mark tells spreadsheets that this is UTF-8.
-        let mut writer = writer.from_writer("\u{feff}".as_bytes().to_vec());
-        writer.write_record(&self.heads)?;
-        for row in &self.rows {
-            writer.write_record(row.iter().map(|cell| match cell {
-                Cell::Text(text) => escape_formulas(text, char::from(delimiter)),
-                Cell::Number(number) => number.to_string(),
-                Cell::Money(money) => decimal(*money).replace('.', point),
-                Cell::Rate(rate) => TaxPercent::from(*rate).to_string().replace('.', point),
-                Cell::Day(day) => day.to_string(),
-            }))?;
-        }
-        writer.into_inner().map_err(|error| error.into_error().into())
     }
 
     fn xlsx(&self, now: Timestamp) -> Result<Vec<u8>, XlsxError> {
@@ -141,6 +120,36 @@ impl Table {
         }
         workbook.save_to_buffer()
     }
+}
+
+/// Some rows of a CSV file. The part with the column headers begins the file.
+pub(crate) fn csv_part(
+    heads: Option<&[String]>,
+    rows: &[Vec<Cell>],
+    language: Language,
+) -> Result<Vec<u8>, ServiceError> {
+    // Spreadsheets in countries with a decimal comma split cells at semicolons.
+    let (delimiter, point) = if language == Language::German { (b';', ",") } else { (b',', ".") };
+    let mut writer = csv::WriterBuilder::new();
+    writer.delimiter(delimiter);
+    let writer = writer.terminator(csv::Terminator::CRLF).quote_style(csv::QuoteStyle::NonNumeric);
+    // The byte order mark tells spreadsheets that this is UTF-8.
+    let start = if heads.is_some() { "\u{feff}" } else { "" };
+    let mut writer = writer.from_writer(start.as_bytes().to_vec());
+    if let Some(heads) = heads {
+        writer.write_record(heads).map_err(ServiceError::internal)?;
+    }
+    for row in rows {
+        let cells = row.iter().map(|cell| match cell {
+            Cell::Text(text) => escape_formulas(text, char::from(delimiter)),
+            Cell::Number(number) => number.to_string(),
+            Cell::Money(money) => decimal(*money).replace('.', point),
+            Cell::Rate(rate) => TaxPercent::from(*rate).to_string().replace('.', point),
+            Cell::Day(day) => day.to_string(),
+        });
+        writer.write_record(cells).map_err(ServiceError::internal)?;
+    }
+    writer.into_inner().map_err(ServiceError::internal)
 }
 
 /// The text `export-{export}-{key}` of `web/texts/*/export.ftl`. Those texts are frozen, unlike the wording of pages.

@@ -15,10 +15,10 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
     };
     let lanes = found.lanes.into_iter().map(|DeadLetterLane { sink, id, view }| {
         let LaneView { lane, len, kind, since, delivery_failure: failure, .. } = view;
-        // The key of such a lane is a queue ticket or a waitlist entry.
-        let is_of_entry = kind.starts_with("queue.") || kind.starts_with("waitlist.");
+        // The key of such a lane is a queue ticket, a waitlist entry or a person.
+        let has_other_key = ["queue.", "waitlist.", "buyers."].iter().any(|prefix| kind.starts_with(prefix));
         let is_email = [sinks::MAIL, sinks::MAIL_NEWS, sinks::MAIL_BULK].contains(&sink.as_str());
-        let is_of_order = is_email && !is_of_entry && lane.showtime.is_some();
+        let is_of_order = is_email && !has_other_key && lane.showtime.is_some();
         LaneBody {
             lane_id: id.to_string().into(),
             showtime_id: lane.showtime.map(Into::into),

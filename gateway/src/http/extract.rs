@@ -61,6 +61,22 @@ impl<T: FromStr + PathId, S: Send + Sync> FromRequestParts<S> for Id<T> {
     }
 }
 
+/// The number of an exclusion in the path.
+pub(crate) struct ExclusionParam(pub(crate) u64);
+
+impl FromStr for ExclusionParam {
+    type Err = std::num::ParseIntError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        text.parse().map(Self)
+    }
+}
+
+impl PathId for ExclusionParam {
+    const PARAM: &'static str = "exclusion";
+    const ABSENT: Code = Code::NoSuchExclusion;
+}
+
 /// The maximum length of an idempotency key.
 const KEY_LEN_MAX: usize = 255;
 

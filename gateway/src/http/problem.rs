@@ -9,6 +9,7 @@ use serde_json::{Map, Value, json};
 use vestibule_api::Code;
 use vestibule_api::convert::time::time_text;
 use vestibule_api::problem::ProblemBody;
+use vestibule_api::words;
 use vestibule_engine::{PricingRefusal, Refusal, ShowtimeId};
 
 /// `Retry-After` when the nodes are low on memory. The condition lasts until an operator acts, so earlier retries only
@@ -229,6 +230,7 @@ fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -
         Refusal::Pricing(
             PricingRefusal::PromoCodeUnknown | PricingRefusal::PromoCodeExpired | PricingRefusal::PromoCodeUsedUp,
         ) => problem.with("field", "promoCode"),
+        Refusal::TurnNotRestorable(obstacle) => problem.with("obstacle", words::TurnObstacle::from(obstacle).as_str()),
         Refusal::MoreThanDue { due } => problem.with("due", due),
         Refusal::AreaFull { available } | Refusal::CapReached { available } | Refusal::SeatsPromised { available } => {
             problem.with("available", available)

@@ -3,8 +3,12 @@
 use super::cache_control;
 use super::problem::Problem;
 use crate::cache::Status;
+use crate::common::error::ServiceError;
+use crate::common::spreadsheet::ExportFormat;
+use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
+use futures::stream::{BoxStream, TryStreamExt};
 use http::{HeaderValue, StatusCode, header};
 use serde::Serialize;
 use std::marker::PhantomData;
@@ -120,6 +124,20 @@ pub(crate) fn download(file: vestibule_notifications::File) -> Result<Response, 
         (header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff")),
     ];
     Ok((headers, file.bytes).into_response())
+}
+
+/// Serves a CSV file while it is being read. An error breaks the connection, so that no client takes a part for the whole.
+pub(crate) fn streamed_csv(file_name: &str, rows: BoxStream<'static, Result<Bytes, ServiceError>>) -> Response {
+    let rows = rows.inspect_err(|error| {
+        tracing::warn!(event = "export_interrupted", code = %error.code(), "failed to complete a streamed export");
+    });
+    let headers = [
+        (header::CONTENT_TYPE, ExportFormat::Csv.content_type().to_owned()),
+        (header::CONTENT_DISPOSITION, format!("attachment; filename=\"{file_name}\"")),
+        (header::CACHE_CONTROL, cache_control::PRIVATE.to_owned()),
+        (header::X_CONTENT_TYPE_OPTIONS, "nosniff".to_owned()),
+    ];
+    (headers, Body::from_stream(rows)).into_response()
 }
 
 /// Adds a `Vestibule-Warning` header.

@@ -19,7 +19,7 @@ use vestibule_api::rights::{Scope, ScopeRequirement, Who};
 use vestibule_engine::ShowtimeId;
 
 /// Audited actions that send no command. A successful response means that they took effect.
-const STATELESS_ACTIONS: [&str; 2] = ["code", "link"];
+const STATELESS_ACTIONS: [&str; 3] = ["code", "link", "export-entrants"];
 /// Audited actions on drafts, which have no sale to relocate.
 const DRAFT_ACTIONS: [&str; 2] = ["draft", "publish"];
 

@@ -22,7 +22,7 @@ use vestibule_api::bodies::tours::{
 use vestibule_engine::{EventId, Millis, Patch, RoundCap, RoundValue, ShowtimeId, TourId, TourLimit};
 
 fn as_missing_tour(error: ServiceError) -> Problem {
-    if error.is_not_found() { Problem::new(Code::NotFound, "there is no such tour") } else { error.into() }
+    if error.is_not_found() { ServiceError::NoSuchTour.into() } else { error.into() }
 }
 
 fn tour_body(status: &Status) -> Result<TourBody, Problem> {
@@ -70,6 +70,7 @@ pub(super) async fn create(
             counts_addresses: input.limit_by_address.unwrap_or(true),
         },
         rounds: input.rounds.into_iter().map(parse_round).collect::<Result<_, _>>()?,
+        has_review: input.review.unwrap_or(false),
     };
     let demand = ExpectedDemand { expected_buyers: input.expected_buyers, own_group: input.own_group };
     let written = app.tours.create_tour(caller, &key, event, plan, demand).await?;
@@ -103,6 +104,7 @@ pub(super) async fn change(
     let values = [
         input.max_seats_per_buyer.map(RoundValue::TourSeatsMax),
         input.limit_by_address.map(RoundValue::TourCountsAddresses),
+        input.review.map(RoundValue::TourHasReview),
     ];
     let patch = Patch::new(values.into_iter().flatten());
     let written = app.tours.patch_round(caller, tour, &key, tour.first_round(), &patch).await?;

@@ -4,6 +4,7 @@ use super::cors::{Cors, CorsDecision};
 use super::detach::DetachedWrites;
 use super::header_limits::{head_too_large, is_head_too_large};
 use super::load_shed::Slots;
+use super::origins::Origins;
 use super::rate_limit::{AddressLimits, Charges, GuessLimits, SubjectLimits, peer_of};
 use super::rehearsal;
 use super::request_id::{REQUEST_ID, RequestIds};
@@ -12,8 +13,8 @@ use super::reserved_slots::ReservedSlots;
 use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::error::no_such_showtime;
 use crate::common::metrics::{RouteMetrics, ShedReason};
-use crate::common::promo_guesses;
 use crate::common::secret::RawSecret;
+use crate::common::{origin, promo_guesses};
 use crate::http::body::LeaseKeeper;
 use crate::http::problem::{OwnBody, Problem};
 use crate::http::table::forward_former_id;
@@ -46,6 +47,7 @@ pub(super) struct Edge {
     pub(super) guesses: OnceLock<GuessLimits>,
     /// Rate limits per buyer, organisation and API key.
     pub(super) subjects: SubjectLimits,
+    pub(super) origins: Origins,
     /// Limits the number of in-flight requests.
     slots: Arc<Slots>,
     reserve: ReservedSlots,
@@ -65,6 +67,7 @@ impl Edge {
             limits: OnceLock::new(),
             guesses: OnceLock::new(),
             subjects: SubjectLimits::default(),
+            origins: Origins::default(),
             slots: Slots::new(app.ctx.config.requests_max),
             reserve: ReservedSlots::new(app.ctx.config.requests_max),
             detached: DetachedWrites::default(),
@@ -155,7 +158,7 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
 }
 
 async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Response {
-    let Edge { app, limits, guesses, subjects, slots, reserve, .. } = edge;
+    let Edge { app, limits, guesses, subjects, origins, slots, reserve, .. } = edge;
     if is_head_too_large(&request) {
         return head_too_large().into_response();
     }
@@ -187,8 +190,15 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
             Some(rejection) => rejection,
             None => match forward_former_id(app, route, &mut parts).await {
                 Some(id) if !rehearsal::may_access(rehearsal, id) => Problem::from(no_such_showtime()).into_response(),
-                _ => {
-                    promo_guesses::scope(charges.promo_guesses.take(), next.run(Request::from_parts(parts, body))).await
+                named => {
+                    let origin = named.and_then(|id| origins.of_join(route, id, &parts));
+                    let handler =
+                        promo_guesses::scope(charges.promo_guesses.take(), next.run(Request::from_parts(parts, body)));
+                    match origin {
+                        // Boxed, so that this future does not enlarge the future of every request.
+                        Some(origin) => origin::scope(origin, handler).boxed().await,
+                        None => handler.await,
+                    }
                 }
             },
         };

@@ -12,6 +12,7 @@ use crate::http::csrf::InvalidOrigin;
 use crate::services::{AppState, run_beacon_delivery};
 use crate::tokens::{admin_user_id, organiser_user_id};
 use axum::Router;
+use http::HeaderName;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
@@ -66,6 +67,11 @@ pub struct OrganizerToken {
 
 fn invalid_public_url(error: InvalidOrigin) -> GatewayError {
     GatewayError { code: "invalid_public_url".to_owned(), detail: error.to_string() }
+}
+
+fn parse_proxies<S: AsRef<str>>(proxies: &[S]) -> Result<TrustedProxies, GatewayError> {
+    TrustedProxies::new(proxies)
+        .map_err(|error| GatewayError { code: "invalid_proxy".to_owned(), detail: error.to_string() })
 }
 
 impl Gateway {
@@ -173,13 +179,42 @@ impl Gateway {
 
     /// Sets the rate limit per IP address. An IPv6 /64 counts as one address, and a mutating request counts as ten.
     /// Behind the trusted `proxies` (addresses or networks), the forwarded client address is used. Only the first call
-    /// takes effect; by default there is no limit. This includes the [limits on guesses](Self::with_guess_limits).
+    /// takes effect; by default there is no limit. This includes the [limits on guesses](Self::with_guess_limits) and
+    /// [`with_trusted_proxies`](Self::with_trusted_proxies).
     pub fn with_address_limit<S: AsRef<str>>(self, per_minute: u32, proxies: &[S]) -> Result<Self, GatewayError> {
-        let proxies = TrustedProxies::new(proxies)
-            .map_err(|error| GatewayError { code: "invalid_proxy".to_owned(), detail: error.to_string() })?;
+        let proxies = parse_proxies(proxies)?;
+        self.edge.origins.proxies.get_or_init(|| proxies.clone());
         let salt = self.app.ctx.ids.draw() as u64;
         self.edge.limits.get_or_init(|| AddressLimits::new(per_minute, proxies, salt));
         Ok(self.with_guess_limits())
+    }
+
+    /// Names the trusted proxies without limiting requests, so that tours with review see their buyers' networks. An empty
+    /// list says that buyers connect directly. Only the first call takes effect.
+    pub fn with_trusted_proxies<S: AsRef<str>>(self, proxies: &[S]) -> Result<Self, GatewayError> {
+        let proxies = parse_proxies(proxies)?;
+        self.edge.origins.proxies.get_or_init(|| proxies);
+        Ok(self)
+    }
+
+    /// Makes tours with review store the start of this header, such as `cf-bot-score`, as a buyer's label. Only
+    /// [trusted proxies](Self::with_trusted_proxies) are believed, so name them first. Only the first call takes effect.
+    pub fn with_review_label_header(self, name: &str) -> Result<Self, GatewayError> {
+        let invalid = |detail| GatewayError { code: "invalid_review_label_header".to_owned(), detail };
+        let header =
+            HeaderName::try_from(name).map_err(|_| invalid(format!("{name:?} is not the name of a header")))?;
+        if self.edge.origins.proxies.get().is_none_or(TrustedProxies::is_empty) {
+            return Err(invalid(format!(
+                "any buyer could forge {name}: name the proxy that sets it in --trusted-proxies"
+            )));
+        }
+        self.edge.origins.label_header.get_or_init(|| header);
+        Ok(self)
+    }
+
+    /// The [label's header](Self::with_review_label_header), which other protocols must pass on to the JSON API.
+    pub fn review_label_header(&self) -> Option<HeaderName> {
+        self.edge.origins.label_header.get().cloned()
     }
 
     /// Limits wrong access codes, passwords and ticket links per IP address. This needs no list of proxies, because

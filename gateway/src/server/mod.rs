@@ -18,6 +18,7 @@ mod header_limits;
 mod identity;
 mod load_shed;
 mod organisations;
+mod origins;
 mod protocols;
 mod rate_limit;
 mod rehearsal;

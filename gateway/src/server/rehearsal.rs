@@ -7,12 +7,15 @@ use crate::common::error::{ServiceError, no_such_showtime};
 use crate::services::AppState;
 use http::{HeaderMap, HeaderName};
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::time::Duration;
 use vestibule_engine::{Millis, ShowtimeId};
 
 /// The header that carries a token, which is the rehearsal's id, a dot and an access code for [`CHANNEL`].
 const HEADER: HeaderName = HeaderName::from_static("vestibule-rehearsal");
 const CHANNEL: &str = "rehearsal";
+/// The header with the IP address that a simulated buyer stands for.
+const ADDRESS_HEADER: HeaderName = HeaderName::from_static("vestibule-rehearsal-address");
 /// The beginnings of the routes that simulated buyers use. Other routes ignore the header.
 const BUYER_ROUTES: [&str; 4] =
     ["/api/v1/auth/guest", "/api/v1/showtimes/{showtime}", "/api/v1/holds", "/api/v1/orders"];
@@ -30,6 +33,11 @@ pub(super) fn of_request(app: &AppState, route: &str, headers: &HeaderMap) -> Op
     let id = id.parse::<ShowtimeId>().ok().filter(|id| id.is_rehearsal())?;
     let is_buyer_route = BUYER_PAGES.contains(&route) || BUYER_ROUTES.iter().any(|start| route.starts_with(start));
     (is_buyer_route && app.ctx.tokens.verify_named_code_locally(id, code)? == CHANNEL).then_some(id)
+}
+
+/// The address that a simulated buyer claims. Believe it only for a rehearsal.
+pub(super) fn simulated_address(headers: &HeaderMap) -> Option<IpAddr> {
+    headers.get(ADDRESS_HEADER)?.to_str().ok()?.parse().ok()
 }
 
 /// Whether a request with the token of `rehearsal`, or with none, may name this showtime.

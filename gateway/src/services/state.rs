@@ -20,6 +20,7 @@ use super::queue::QueueService;
 use super::queue::access_codes::AccessCodeService;
 use super::readiness::ReadinessService;
 use super::receipts::ReceiptService;
+use super::review::ReviewService;
 use super::rooms::RoomService;
 use super::sales::SalesService;
 use super::sales::other_dates::OtherDatesService;
@@ -63,6 +64,7 @@ pub(crate) struct AppStateFields {
     pub(crate) passes: Arc<PassService>,
     pub(crate) counter: Arc<CounterService>,
     pub(crate) back_office: Arc<BackOfficeService>,
+    pub(crate) review: Arc<ReviewService>,
     pub(crate) check_in: Arc<CheckInService>,
     pub(crate) receipts: Arc<ReceiptService>,
     pub(crate) jobs: JobService,
@@ -116,6 +118,7 @@ impl AppState {
         Self::from(AppStateFields {
             access_codes: AccessCodeService::new(&ctx, &queue),
             tours: TourService::new(&ctx, &sales),
+            review: ReviewService::new(&ctx),
             readiness: ReadinessService {
                 ctx: Arc::clone(&ctx),
                 operations: Arc::clone(&operations),

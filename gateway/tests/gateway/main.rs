@@ -23,6 +23,7 @@ mod payments;
 mod pricing;
 mod queue;
 mod receipts;
+mod review;
 mod rooms;
 mod sales;
 mod server;

@@ -9,7 +9,7 @@ use crate::email_template::{EmailTemplate, fill};
 use crate::error::ComposeError;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BallotEntry, BallotNews, EntrantGroup, News, QueueState, RoundStatus, ShowtimeId, TicketState, Timestamp,
+    BallotEntry, BallotNews, EntrantGroup, News, QueueState, RoundStatus, ShowtimeId, TicketId, TicketState, Timestamp,
     deadline_after_invitation,
 };
 use vestibule_web::views::{EmailButton, EmailView, Moment};
@@ -17,9 +17,10 @@ use vestibule_web::views::{EmailButton, EmailView, Moment};
 /// The placeholders of a message to entrants.
 pub const ENTRANT_PLACEHOLDERS: [&str; 2] = ["show", "house"];
 
-/// An entrant's address, and what their ballot sells.
+/// An entrant's address and entry, and what their ballot sells.
 struct Entrant {
     address: String,
+    ticket: TicketId,
     booking: BookingDetails,
 }
 
@@ -35,15 +36,10 @@ impl Entrant {
     /// What all emails to an entrant have in common.
     fn base_view(&self, subject: String) -> EmailView {
         let booking = &self.booking;
-        let show = &booking.show;
-        let mut about_show = vec![show.title.clone()];
-        if !show.has_other_dates && !show.is_canceled {
-            about_show.extend([booking.date(), show.venue.clone()]);
-        }
         EmailView {
-            show: about_show,
+            show: booking.queue_lines(),
             button: Some(self.button("email-ballot-view")),
-            foot: booking.contact_sentence().into_iter().collect(),
+            foot: booking.reference_sentence(self.ticket).into_iter().chain(booking.contact_sentence()).collect(),
             ..blank_view(&booking.organisation, booking.language, subject)
         }
     }
@@ -232,6 +228,6 @@ impl Composer {
         let round = entry.ticket.queue.showtime();
         let link = self.url(&format!("/showtimes/{round}"));
         let booking = self.queue_facts(round, language_of(account.wishes.language), &link).await?;
-        Ok(Some(Entrant { address, booking }))
+        Ok(Some(Entrant { address, ticket: entry.ticket.id(), booking }))
     }
 }

@@ -9,7 +9,7 @@ use crate::{seats, time_zones};
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use std::sync::Arc;
 use vestibule_documents::isolate;
-use vestibule_engine::{CategoryId, Money, OrderLines, OrderView, PassRules, Picture, Places, Timestamp};
+use vestibule_engine::{CategoryId, Money, OrderLines, OrderView, PassRules, Picture, Places, TicketId, Timestamp};
 use vestibule_web::views::{self, Moment};
 use vestibule_web::{Language, Words};
 
@@ -422,5 +422,20 @@ impl BookingDetails {
             ["email", "phone"].into_iter().filter_map(|medium| self.organisation.text(medium)).collect();
         (!contact_details.is_empty())
             .then(|| self.words().say("email-questions", &[("ways", &contact_details.join(", "))]))
+    }
+
+    /// The reference by which support finds a place. Only the places of a tour have one.
+    pub(crate) fn reference_sentence(&self, ticket: TicketId) -> Option<String> {
+        Some(self.words().say("email-reference", &[("reference", &ticket.reference()?)]))
+    }
+
+    /// What a queue sells: the title, with the date and the venue if there is only one.
+    pub(crate) fn queue_lines(&self) -> Vec<String> {
+        let show = &self.show;
+        let mut lines = vec![show.title.clone()];
+        if !show.has_other_dates && !show.is_canceled {
+            lines.extend([self.date(), show.venue.clone()]);
+        }
+        lines
     }
 }

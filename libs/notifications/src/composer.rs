@@ -172,10 +172,11 @@ impl Composer {
         let (left, clock) = booking.countdown_to(claim_by);
         let text =
             words.say("email-turn-short", &[("show", &short), ("left", &left), ("clock", &clock), ("link", &link)]);
+        let reason = EmailReason::Turn { claim_by, ticket: Some(id) };
         let email = contact
             .email
             .as_deref()
-            .map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, canonical_email(to)))
+            .map(|to| Email::compose(booking, &reason, None, canonical_email(to)))
             .transpose()?;
         let title = words.word("email-turn-head");
         Ok(Some((TurnNotification { contact, letter: email, title, text, link }, claim_by)))

@@ -10,7 +10,7 @@ use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
 use crate::organisation::{bank_details, colour_text};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use vestibule_engine::{OrderId, Timestamp};
+use vestibule_engine::{OrderId, TicketId, Timestamp};
 use vestibule_web::Language;
 use vestibule_web::views::{EmailButton, EmailField, EmailPicture, EmailTicketView, EmailView};
 
@@ -28,6 +28,8 @@ pub(crate) enum EmailReason {
     Lapsed,
     Turn {
         claim_by: Timestamp,
+        /// `None` in a sample.
+        ticket: Option<TicketId>,
     },
     Reminder,
     Moved(Option<PendingTransfer>),
@@ -119,7 +121,7 @@ impl EmailReason {
             Self::Reminder | Self::Message(_) => (vec![], tickets),
             Self::Transfer(_) => (vec![transfer], order),
             Self::Lapsed => (vec![do_not_pay], None),
-            Self::Turn { claim_by } => {
+            Self::Turn { claim_by, .. } => {
                 let (left, clock) = booking.countdown_to(*claim_by);
                 let deadline = words.say("email-turn-by", &[("left", &left), ("clock", &clock)]);
                 (vec![Some(deadline), Some(words.word("email-turn-missed"))], Some("email-open-place"))
@@ -254,6 +256,10 @@ impl Email {
         };
         let is_at_door = booking.has_tickets() || occasion.pending_transfer().is_some();
         let order = booking.number.as_ref().map(|number| format!("{} {number}.", words.word("order")));
+        let reference = match occasion {
+            &EmailReason::Turn { ticket: Some(ticket), .. } => booking.reference_sentence(ticket),
+            _ => None,
+        };
         let transfer = occasion.pending_transfer();
         let account = transfer.map_or(&[][..], |owed| &owed.account);
         let fields = match occasion {
@@ -288,7 +294,7 @@ impl Email {
             tickets: booking.tickets.iter().take(count.min(ATTACHED_TICKETS_MAX)).enumerate().map(ticket).collect(),
             button: button.map(|id| EmailButton { label: words.word(id), url: booking.link.clone() }),
             notes: notes.into_iter().flatten().map(|id| words.word(id)).collect(),
-            foot: order.into_iter().chain(booking.contact_sentence()).chain(unsubscribe).collect(),
+            foot: order.into_iter().chain(reference).chain(booking.contact_sentence()).chain(unsubscribe).collect(),
             ..blank_view(organisation, booking.language, subject)
         };
         let plain = Self::about_booking(&view, &booking, to, transfer.and_then(|owed| owed.code.clone()))?;
@@ -402,7 +408,7 @@ impl Email {
                 })
             }
             EmailKind::Lapsed => EmailReason::Lapsed,
-            EmailKind::Turn => EmailReason::Turn { claim_by: soon(120_000) },
+            EmailKind::Turn => EmailReason::Turn { claim_by: soon(120_000), ticket: None },
             EmailKind::Reminder => EmailReason::Reminder,
             EmailKind::Moved => EmailReason::Moved(None),
             EmailKind::Canceled => EmailReason::Canceled { back: Some(back) },

@@ -16,6 +16,7 @@
 //! - `composer`: loads that data. `order_emails`, `pass_transfer_emails`, `notice` and `staff_alerts` map events to
 //!   emails. `accounts`: account and invitation emails.
 //! - `waitlist_offer`: the notification of a waitlist offer, and its link. `ballots`: emails to a ballot's entrants.
+//! - `exclusions`: emails to people who were excluded from a tour, or readmitted.
 //! - `suppression`: opt-outs and hard bounces. `placeholders`: finds mistyped placeholders in templates.
 //! - `mailbox`: the demo's in-memory mailbox. [`site_settings`]: such as the mail server's limit.
 
@@ -32,6 +33,7 @@ mod email;
 mod email_template;
 pub mod entry_days;
 mod error;
+mod exclusions;
 pub mod links;
 mod mailbox;
 mod notice;
@@ -61,6 +63,7 @@ pub use composer::{Composer, TurnNotification, turn_time_left_min};
 pub use email::Email;
 pub use email_template::{EmailKind, EmailTemplate, PLACEHOLDERS, fill, unknown_placeholder};
 pub use error::ComposeError;
+pub use exclusions::ExclusionRecipient;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
 pub use organisation::{
     DEFAULT_COLOUR, LOGO_EVENT, LOGO_FIELD, OrganisationSettings, brand_colour, colour_text, parse_colour,
@@ -78,7 +81,7 @@ pub use webhook_flow::WebhookFlow;
 pub mod sinks {
     /// Emails about tickets, transfers and refunds, and emails to organisations.
     pub const MAIL: &str = "mail";
-    /// Emails with entry codes, and about rescheduling and cancellation.
+    /// Emails with entry codes, and about rescheduling, cancellation and exclusion.
     pub const MAIL_NEWS: &str = "mail:news";
     /// Bulk email: reminders, organiser messages and waitlist notices.
     pub const MAIL_BULK: &str = "mail:bulk";

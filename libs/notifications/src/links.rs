@@ -5,9 +5,11 @@
 //! the first pass key, which is never retired, because a link must stay valid until the show.
 
 mod pass_transfer;
+mod signals;
 mod unsubscribe;
 
 pub use pass_transfer::{TransferToken, received_pass_path};
+pub use signals::SignalKey;
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;

@@ -20,6 +20,7 @@ const fn key_of(ending: EntryEnding) -> &'static str {
         EntryEnding::Canceled => "canceled",
         EntryEnding::OverLimit => "limit",
         EntryEnding::Revoked => "revoked",
+        EntryEnding::Excluded => "excluded",
     }
 }
 

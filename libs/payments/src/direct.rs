@@ -2,8 +2,8 @@
 //! [`Provider`].
 
 use crate::{
-    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
-    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, CardFingerprint, Cause, InvalidWebhook, Payment, Provider,
+    ProviderError, ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
 };
 use futures::future::BoxFuture;
 use std::sync::Arc;
@@ -19,6 +19,12 @@ pub trait PaymentProvider: Send + Sync + 'static {
     fn status(&self, payment: PaymentId) -> BoxFuture<'_, Result<Option<PaymentOutcome>, ChargeError>> {
         let _ = payment;
         Box::pin(async { Err(ChargeError::NoAnswer) })
+    }
+
+    /// The fingerprint of the card with this token, if the provider has one.
+    fn fingerprint(&self, card: &str) -> Option<CardFingerprint> {
+        let _ = card;
+        None
     }
 
     /// Issues a refund. Idempotent: a repeated refund id returns the first result.
@@ -95,7 +101,8 @@ pub enum ChargeError {
     NoAnswer,
 }
 
-/// A test provider with two cards: `tok_ok` succeeds and `tok_declined` fails. All others are unknown.
+/// A test provider: `tok_ok` succeeds and `tok_declined` fails. `tok_ok_<text>` succeeds with the fingerprint `<text>`. All
+/// other cards are unknown.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Sandbox;
 
@@ -104,9 +111,15 @@ impl PaymentProvider for Sandbox {
         let outcome = match charge.card {
             "tok_ok" => Ok(PaymentOutcome::Succeeded),
             "tok_declined" => Ok(PaymentOutcome::Failed),
+            card if self.fingerprint(card).is_some() => Ok(PaymentOutcome::Succeeded),
             _ => Err(ChargeError::UnknownCard),
         };
         Box::pin(async move { outcome })
+    }
+
+    /// `tok_ok` has none, because one exclusion would otherwise bar every test buyer.
+    fn fingerprint(&self, card: &str) -> Option<CardFingerprint> {
+        CardFingerprint::new(card.strip_prefix("tok_ok_")?)
     }
 
     /// The sandbox is stateless: a payment that no gateway recorded was never charged.
@@ -145,9 +158,9 @@ impl PaymentProvider for NoPayments {
 /// Adapts a [`PaymentProvider`] to [`Provider`].
 pub struct Direct(pub Arc<dyn PaymentProvider>);
 
-fn status_of(outcome: PaymentOutcome, amount: Money) -> Status {
+fn status_of(outcome: PaymentOutcome, amount: Money, fingerprint: Option<CardFingerprint>) -> Status {
     match outcome {
-        PaymentOutcome::Succeeded => Status::Paid { amount, charge: String::new() },
+        PaymentOutcome::Succeeded => Status::Paid { amount, charge: String::new(), fingerprint },
         PaymentOutcome::Failed => Status::Failed,
     }
 }
@@ -173,13 +186,18 @@ impl Provider for Direct {
         Box::pin(async move {
             let card = begin.token.as_deref().ok_or(ProviderError::UnknownCard)?;
             let charge = Charge { payment: begin.payment, order: begin.order, amount: begin.amount, card };
-            Ok(BeginOutcome::Over(status_of(self.0.charge(charge).await?, begin.amount)))
+            let outcome = self.0.charge(charge).await?;
+            Ok(BeginOutcome::Over(status_of(outcome, begin.amount, self.0.fingerprint(card))))
         })
     }
 
     fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
         Box::pin(async move {
-            Ok(self.0.status(payment.id).await?.map_or(Status::Unknown, |outcome| status_of(outcome, payment.amount)))
+            Ok(self
+                .0
+                .status(payment.id)
+                .await?
+                .map_or(Status::Unknown, |outcome| status_of(outcome, payment.amount, None)))
         })
     }
 

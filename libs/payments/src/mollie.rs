@@ -8,8 +8,8 @@ use crate::movement::{LIST_LEN_MAX, id_in};
 use crate::provider::too_many;
 use crate::rate_limit::{Limits, RateLimiter};
 use crate::{
-    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, ListedReturn, Movements, Payment,
-    Provider, ProviderError, ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, TakenPayment,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, CardFingerprint, Cause, InvalidWebhook, ListedReturn, Movements,
+    Payment, Provider, ProviderError, ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, TakenPayment,
     WebhookEvent,
 };
 use serde::Deserialize;
@@ -54,6 +54,9 @@ struct Resource {
     payment_id: String,
     #[serde(default)]
     method: Value,
+    /// What the payment method says about the payer.
+    #[serde(default)]
+    details: Value,
     #[serde(default, rename = "_links")]
     links: Value,
 }
@@ -98,13 +101,20 @@ impl Resource {
         at.map(Timestamp).ok_or_else(|| ProviderError::NoAnswer(format!("invalid time: {}", self.created_at)))
     }
 
+    /// Bancontact has a `cardFingerprint` too, but it changes with each payment.
+    fn fingerprint(&self) -> Option<CardFingerprint> {
+        let field = if self.method == "creditcard" { "cardFingerprint" } else { "consumerAccount" };
+        CardFingerprint::new(self.details[field].as_str()?)
+    }
+
     fn payment_status(&self) -> Result<Status, ProviderError> {
         Ok(match &*self.status {
             "open" => Status::Open,
-            "paid" if self.method == "paypal" => {
-                Status::Paid { amount: self.money()?, charge: format!("{PAYPAL_CHARGE_PREFIX}{}", self.id) }
+            "paid" => {
+                let is_paypal = self.method == "paypal";
+                let charge = if is_paypal { format!("{PAYPAL_CHARGE_PREFIX}{}", self.id) } else { String::new() };
+                Status::Paid { amount: self.money()?, charge, fingerprint: self.fingerprint() }
             }
-            "paid" => Status::Paid { amount: self.money()?, charge: String::new() },
             "failed" => Status::Failed,
             "expired" | "canceled" => Status::Expired,
             "pending" | "authorized" => Status::Pending,
@@ -230,7 +240,7 @@ impl Mollie {
                 if found.begun_at()?.0 / 1_000 < since.0 / 1_000 {
                     return Ok(all);
                 }
-                all.push(Resource { links: Value::Null, ..found });
+                all.push(Resource { links: Value::Null, details: Value::Null, ..found });
             }
             match next_query(&page.links) {
                 Some(next) => next.clone_into(&mut query),

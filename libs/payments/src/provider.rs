@@ -1,5 +1,6 @@
 //! The payment provider interface.
 
+use crate::fingerprint::CardFingerprint;
 use crate::movement::{LIST_LEN_MAX, Movements, Return, ReturnState, TakenPayment};
 use futures::future::BoxFuture;
 use vestibule_engine::{Money, OrderId, OrganisationId, PaymentId, Timestamp};
@@ -163,6 +164,8 @@ pub enum Status {
         amount: Money,
         /// The provider's charge id, if separate from its payment id.
         charge: String,
+        /// The card or bank account that paid, if the provider can tell.
+        fingerprint: Option<CardFingerprint>,
     },
     /// The payment was declined.
     Failed,

@@ -199,7 +199,7 @@ impl Sandbox {
         let Some(memo) = Memo::<Choice>::of(memo) else { return Status::Open };
         match memo.what.action {
             BuyerAction::Later if !memo.is_older(PENDING_DURATION, self.store.now()) => Status::Pending,
-            BuyerAction::Pay | BuyerAction::Later => Status::Paid { amount, charge: String::new() },
+            BuyerAction::Pay | BuyerAction::Later => Status::Paid { amount, charge: String::new(), fingerprint: None },
             BuyerAction::Decline => Status::Failed,
             BuyerAction::Cancel => Status::Expired,
         }

@@ -26,7 +26,12 @@ pub(super) async fn compose(composer: &Composer, lane: Lane, record: &EventRecor
 /// The ticket whose owner a message invites, if its queue is a ballot.
 pub(super) fn invited_ticket(lane: Lane, event: &Event) -> Option<TicketId> {
     // A ballot extends turns while their invitations are unsent, which repeats any that were lost.
-    if matches!(event, Event::QueueAdmitted { .. } | Event::ClaimsExtended { .. }) { ticket_of(lane) } else { None }
+    if begins_turn(event) || matches!(event, Event::ClaimsExtended { .. }) { ticket_of(lane) } else { None }
+}
+
+/// Whether an event calls winners, for the first time or because they got their turn back.
+pub(super) fn begins_turn(event: &Event) -> bool {
+    matches!(event, Event::QueueAdmitted { .. } | Event::QueueRecalled { .. })
 }
 
 fn ticket_of(lane: Lane) -> Option<TicketId> {

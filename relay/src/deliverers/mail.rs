@@ -2,7 +2,7 @@
 
 use super::quota::Quota;
 use super::streams::Stream;
-use super::{ballots, daily_limit, pass_transfers, suppression, turns};
+use super::{ballots, daily_limit, exclusions, pass_transfers, suppression, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
 use crate::flow::{Destination, Feedback, Limits};
 use crate::order_of::order_of;
@@ -78,6 +78,9 @@ impl MailDeliverer {
         let id = &delivery.id;
         if let Some(transfer) = pass_transfers::transfer_of(&record.event) {
             return pass_transfers::compose(&self.composer, &self.unconfirmed, transfer, delivery).await;
+        }
+        if let Some(user) = exclusions::person_of(&record.event) {
+            return exclusions::compose(&self.composer, &self.quota, user, delivery).await;
         }
         Ok(match (&record.event, self.stream) {
             (Event::WaitlistExpired { .. }, _) => {
@@ -180,7 +183,7 @@ impl MailDeliverer {
         entry: &BallotEntry,
     ) -> Result<Sent, Failure> {
         // A ballot that has stopped waiting for an invitation does not ask again, so the first message still sends it.
-        let is_first = matches!(delivery.outbox_message.record.event, Event::QueueAdmitted { .. });
+        let is_first = ballots::begins_turn(&delivery.outbox_message.record.event);
         let is_needed = entry.awaits_invitation || is_first && entry.ticket.claim_by.is_some();
         if !is_needed {
             return Ok(Sent::Moot);
@@ -334,6 +337,9 @@ impl Deliverer for MailDeliverer {
             }
             if let Some(transfer) = pass_transfers::transfer_of(&record.event) {
                 return Ok(pass_transfers::route(record, transfer));
+            }
+            if let Some(user) = exclusions::person_of(&record.event) {
+                return Ok(exclusions::route(record, user));
             }
             if let Event::AccountNotified { notice } = &record.event
                 && let Some(organisation) = notice.for_admins_of()

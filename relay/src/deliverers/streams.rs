@@ -14,7 +14,7 @@ pub(super) enum Stream {
     Orders,
     /// Links for accounts, and team invitations.
     Accounts,
-    /// Emails that every ticket holder needs: entry codes, a new date or a cancellation.
+    /// Emails that many people need at once: entry codes, a new date, a cancellation or an exclusion.
     Announcements,
     /// Bulk email: reminders, organisers' messages and waitlist notices.
     Bulk,
@@ -60,7 +60,10 @@ impl Stream {
                 RelayJob::AccountMail(..) | RelayJob::Invitation(_) => Self::Accounts,
                 _ => return None,
             },
-            Event::TicketsReleased { .. } | Event::TransferredPassReleased { .. } => Self::Announcements,
+            Event::TicketsReleased { .. }
+            | Event::TransferredPassReleased { .. }
+            | Event::BuyerExcluded { .. }
+            | Event::BuyerReadmitted { .. } => Self::Announcements,
             Event::BuyerInformed { news, .. } | Event::RecipientInformed { news, .. } => match news {
                 News::Moved | News::CalledOff => Self::Announcements,
                 News::Reminder | News::Message(_) => Self::Bulk,

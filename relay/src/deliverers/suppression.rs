@@ -15,6 +15,8 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::ClaimsExtended { .. }
         | Event::BallotEnded { .. }
         | Event::EntrantsInformed { .. }
+        | Event::BuyerExcluded { .. }
+        | Event::BuyerReadmitted { .. }
         | Event::WaitlistJoined { .. }
         | Event::WaitlistOffered { .. }
         | Event::WaitlistInformed { .. }

@@ -5,9 +5,10 @@ use crate::history::Ask;
 use crate::moment::Moment;
 use crate::player::CommandResult;
 use vestibule_engine::{
-    EnterWaitlist, Event, HoldId, HoldSeats, HoldWithLatestTicket, IdentityCommand, JoinWaitlist, MoneyView, OrderId,
-    OrderPart, PlaceNamedOrder, RefundPasses, ReturnPasses, SaleAmendment, SalePatch, SeatChoice, SeatId, SettingValue,
-    SettingsChange, ShardCommand, ShowtimeId, TransactionKind, TransactionState, UserId,
+    Credentials, EnterWaitlist, Event, EventRecord, HoldId, HoldSeats, HoldWithLatestTicket, IdentityCommand,
+    JoinWaitlist, MoneyView, OrderId, OrderPart, PlaceNamedOrder, RecordPayment, RefundPasses, ReturnPasses,
+    SaleAmendment, SalePatch, SeatChoice, SeatId, SettingValue, SettingsChange, ShardCommand, ShowtimeId,
+    TransactionKind, TransactionState, UserId,
 };
 
 /// Checks one invariant.
@@ -76,6 +77,56 @@ pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<Vec<
     }
 }
 
+/// The order of a tour whose tickets an event takes back. An exclusion does that in its steps, without a command.
+pub(crate) fn refunded_in_tour(record: &EventRecord) -> Option<OrderId> {
+    record.showtime?.tour()?;
+    if let Event::PassesVoided { order, .. } = record.event { Some(order) } else { None }
+}
+
+/// The payment that a command reports, with or without its card.
+pub(super) fn recorded_payment(command: &ShardCommand) -> Option<&RecordPayment> {
+    match command {
+        ShardCommand::RecordPayment(request) => Some(request),
+        ShardCommand::RecordCardPayment(request) => Some(&request.payment),
+        _ => None,
+    }
+}
+
+/// A buyer who shows credentials to join a queue.
+pub(super) struct Applicant<'a> {
+    pub(super) showtime: ShowtimeId,
+    pub(super) user: UserId,
+    pub(super) credentials: &'a Credentials,
+}
+
+impl Applicant<'_> {
+    /// What the buyer claims for themselves in a tour. In the simulator, only a first round has a gate, which asks for the
+    /// code if the buyer shows one, and else for the address.
+    pub(super) fn claim(&self) -> Option<u128> {
+        if self.showtime != self.showtime.tour()?.first_round() {
+            return None;
+        }
+        self.credentials.code.or(self.credentials.address.map(|address| address.0))
+    }
+}
+
+/// The buyer, if a command joins a queue with credentials.
+pub(super) fn shown_credentials(command: &ShardCommand) -> Option<Applicant<'_>> {
+    match command {
+        ShardCommand::JoinRound(request) => {
+            let credentials = request.credentials.as_ref()?;
+            Some(Applicant { showtime: request.showtime, user: request.user, credentials })
+        }
+        ShardCommand::Identity(request) => match **request {
+            IdentityCommand::Qualify { showtime, user, ref credentials, joins: true } => {
+                Some(Applicant { showtime, user, credentials })
+            }
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
 /// The fields that both commands for a buyer's new hold have.
 pub(super) struct HoldRequest<'a> {
     pub(super) showtime: ShowtimeId,
@@ -108,7 +159,7 @@ pub(super) fn ordered_hold(command: &ShardCommand) -> Option<(HoldId, UserId)> {
 }
 
 /// The shard command, if it succeeded and is not a retry.
-pub(super) fn accepted_command(reported: &CommandResult) -> Option<&ShardCommand> {
+pub(crate) fn accepted_command(reported: &CommandResult) -> Option<&ShardCommand> {
     match &reported.ask {
         Ask::Shard(command) if reported.reply.result.is_ok() && !reported.reply.replayed => Some(command),
         _ => None,

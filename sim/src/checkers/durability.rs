@@ -3,7 +3,7 @@
 //! and directory records. A call with an unknown outcome guarantees nothing, and data that it may have overwritten is
 //! not checked.
 
-use super::{Checker, Observation, changed_sale, joined_waitlist, taken_back};
+use super::{Checker, Observation, changed_sale, joined_waitlist, recorded_payment, refunded_in_tour, taken_back};
 use crate::history::{Answer, Ask, Call, Happening};
 use crate::order_query::GetOrder;
 use std::collections::{BTreeMap, BTreeSet};
@@ -77,8 +77,6 @@ impl Durability {
                 }
                 if let Ask::Shard(command) = &call.ask {
                     match &**command {
-                        // A payment of zero is not stored unless it completes a free order.
-                        ShardCommand::RecordPayment(request) if request.amount.amount == 0 => {}
                         ShardCommand::SellAtCounter(request) if order.state == OrderState::Completed => {
                             self.payments.insert((order.order, request.payment_id));
                         }
@@ -90,9 +88,6 @@ impl Durability {
                         }
                         ShardCommand::RefundAtCounter(request) => {
                             self.payments.insert((request.order, request.refund_id));
-                        }
-                        ShardCommand::RecordPayment(request) => {
-                            self.payments.insert((request.order, request.payment));
                         }
                         ShardCommand::RecordTransfer(request) => {
                             self.payments.insert((request.order, request.payment));
@@ -106,7 +101,11 @@ impl Durability {
                         ShardCommand::RecordRefund(request) => {
                             self.payments.insert((request.order, request.refund));
                         }
-                        _ => {}
+                        command => {
+                            // A payment of zero is not stored unless it completes a free order.
+                            let paid = recorded_payment(command).filter(|request| request.amount.amount != 0);
+                            self.payments.extend(paid.map(|request| (request.order, request.payment)));
+                        }
                     }
                 }
             }
@@ -264,6 +263,7 @@ impl Checker for Durability {
             if let Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } = &record.event {
                 self.ended.insert(*hold);
             }
+            self.refunded.extend(refunded_in_tour(record));
             let showtime = record.showtime.unwrap_or_default();
             match &record.event {
                 Event::SeatsHeld { user, places, .. } | Event::HoldChanged { user, added: places, .. }

@@ -391,13 +391,15 @@ impl Inventory {
             }
             Event::SeatsReleased { places, .. } => {
                 let refunded = command.and_then(taken_back).map(|(order, _)| order);
+                // The checker `exclusions` verifies the refunds that a tour makes without a command.
+                let is_automatic = is_called_off || command.is_none() && showtime.tour().is_some();
                 let is_right = |seat| match refunded {
-                    _ if is_called_off && matches!(seat, Seat::Sold(_)) => true,
+                    _ if is_automatic && matches!(seat, Seat::Sold(_)) => true,
                     Some(order) => seat == Seat::Sold(order),
                     None => seat == Seat::Blocked,
                 };
                 let change = |area: &mut Area, count| {
-                    (refunded.is_some() || is_called_off)
+                    (refunded.is_some() || is_automatic)
                         && area.sold.checked_sub(count).map(|sold| area.sold = sold).is_some()
                 };
                 self.move_places(showtime, places, is_right, Seat::Free, change)?;

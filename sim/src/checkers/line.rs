@@ -4,12 +4,16 @@
 //!
 //! A buyer who missed the call keeps their position by rejoining, and is called first. No buyer is called
 //! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers, [`tours`] for rounds,
-//! [`ballots`], [`supply`] for caps and promises, and [`offers`] for a tour's waitlists.
+//! [`ballots`], [`supply`] for caps and promises, [`offers`] for a tour's waitlists, and [`restoring`] for the places that
+//! staff end and give back.
 
 mod ballots;
 mod moments;
 mod offers;
 mod ranks;
+mod restoring;
+#[cfg(test)]
+mod restoring_tests;
 mod room;
 mod supply;
 #[cfg(test)]
@@ -43,6 +47,8 @@ struct Ticket {
     has_missed: bool,
     /// Whether the buyer has rejoined and is waiting to be called again.
     is_back: bool,
+    /// Whether its latest call was a repeated one, which has a deadline of its own.
+    is_recalled: bool,
     heard: BuyerActivity,
 }
 
@@ -60,6 +66,8 @@ struct QueueModel {
     sale: Sale,
     state: QueueState,
     tickets: Vec<Ticket>,
+    /// The ticket that counts for each user: the last one that they got or got back.
+    current: BTreeMap<UserId, TicketNumber>,
     /// Entrants and seed, once drawn.
     draw: Option<(u64, [u8; 32])>,
     cursor: u64,
@@ -100,6 +108,7 @@ impl QueueModel {
             sale,
             state: QueueState::Scheduled,
             tickets: Vec::new(),
+            current: BTreeMap::new(),
             draw: None,
             cursor: 0,
             calls: Vec::new(),
@@ -115,6 +124,19 @@ impl QueueModel {
     fn ticket(&mut self, number: TicketNumber) -> Result<&mut Ticket, String> {
         let index = usize::try_from(number.0).unwrap_or(0).wrapping_sub(1);
         self.tickets.get_mut(index).ok_or_else(|| format!("there is no ticket {number}"))
+    }
+
+    fn ticket_of(&self, user: UserId) -> Option<(TicketNumber, &Ticket)> {
+        let number = *self.current.get(&user)?;
+        Some((number, &self.tickets[number.0 as usize - 1]))
+    }
+
+    /// The called tickets whose deadline an event for these positions concerns. A restored ticket can be called again
+    /// while the call of its neighbours still runs, and only an event for its own position concerns it then.
+    fn called_at(&self, from: u64, to: u64) -> Vec<TicketNumber> {
+        let is_concerned = |ticket: &Ticket| ticket.state == TicketState::Called && (!ticket.is_recalled || from == to);
+        let numbers = self.tickets.iter().zip(1..).filter(|(ticket, _)| is_concerned(ticket)).map(|(_, number)| number);
+        numbers.filter(|&number| (from..=to).contains(&self.place(number))).map(TicketNumber).collect()
     }
 
     /// A ticket's queue position, starting at 1.
@@ -187,7 +209,7 @@ impl QueueModel {
             let ticket = self.ticket(number)?;
             ticket.state = TicketState::Called;
             ticket.until = claim_by;
-            ticket.is_back = false;
+            ticket.is_recalled = std::mem::take(&mut ticket.is_back);
             ticket.record_activity(at);
         }
         self.stalled_since = None;
@@ -250,7 +272,7 @@ impl QueueModel {
                 if ticket.0 != self.tickets.len() as u64 + 1 {
                     return Err(format!("ticket {ticket} is out of sequence after ticket {}", self.tickets.len()));
                 }
-                if let Some(other) = self.tickets.iter().rfind(|other| other.user == *user) {
+                if let Some((_, other)) = self.ticket_of(*user) {
                     if !is_over(other.state) {
                         return Err(format!("{user} got a second ticket while the first ticket was {}", other.state));
                     }
@@ -265,16 +287,25 @@ impl QueueModel {
                     QueueState::Prequeue => TicketState::Prequeue,
                     QueueState::Open | QueueState::Paused => TicketState::Waiting,
                 };
-                let until = Timestamp(0);
-                let has_missed = false;
-                let is_back = false;
-                let received = BuyerActivity::default();
-                self.tickets.push(Ticket { user: *user, state, until, has_missed, is_back, heard: received });
+                self.current.insert(*user, *ticket);
+                self.tickets.push(Ticket {
+                    user: *user,
+                    state,
+                    until: Timestamp(0),
+                    has_missed: false,
+                    is_back: false,
+                    is_recalled: false,
+                    heard: BuyerActivity::default(),
+                });
             }
             Event::QueueLeft { ticket } => {
-                use TicketState::{Called, Prequeue, Shopping, Waiting};
-                self.step(*ticket, &[Prequeue, Waiting, Called, Shopping], TicketState::Left)?;
+                use TicketState::{Called, Expired, Left, Prequeue, Shopping, Waiting};
+                // A missed call keeps its position, so staff can end that too.
+                let has_missed = std::mem::take(&mut self.ticket(*ticket)?.has_missed);
+                let from: &[_] = if has_missed { &[Expired] } else { &[Prequeue, Waiting, Called, Shopping] };
+                self.step(*ticket, from, Left)?;
             }
+            Event::PlaceRestored { ticket, is_passed } => self.restore(*ticket, *is_passed)?,
             Event::QueueReturned { ticket } => {
                 let is_open = matches!(self.state, QueueState::Open | QueueState::Paused);
                 let to = if is_open { TicketState::Waiting } else { TicketState::Prequeue };
@@ -311,10 +342,7 @@ impl QueueModel {
                 }
             }
             Event::ClaimsMissed { from, to, count } => {
-                let missed: Vec<u64> = (1..=self.tickets.len() as u64)
-                    .filter(|&number| (*from..=*to).contains(&self.place(number)))
-                    .filter(|&number| self.tickets[number as usize - 1].state == TicketState::Called)
-                    .collect();
+                let missed = self.called_at(*from, *to);
                 if missed.len() as u64 != *count {
                     return Err(format!(
                         "{count} missed admissions were reported for positions {from} to {to}, but the unclaimed \
@@ -322,7 +350,7 @@ impl QueueModel {
                     ));
                 }
                 for number in missed {
-                    let ticket = self.step(TicketNumber(number), &[TicketState::Called], TicketState::Expired)?;
+                    let ticket = self.step(number, &[TicketState::Called], TicketState::Expired)?;
                     ticket.has_missed = true;
                     check_end(ticket.until, at).map_err(|what| format!("the admission of ticket {number}: {what}"))?;
                 }
@@ -362,11 +390,17 @@ pub struct Lines {
 }
 
 impl Lines {
-    /// The tickets that have an active hold.
+    /// The shopping tickets that have an active hold. A hold from an earlier turn counts again once the ticket is claimed.
     fn holders(&self, showtime: ShowtimeId) -> BTreeSet<TicketNumber> {
+        let Some(line) = self.lines.get(&showtime) else { return BTreeSet::new() };
+        let is_shopping = |number: &TicketNumber| {
+            let ticket = (number.0 as usize).checked_sub(1).and_then(|index| line.tickets.get(index));
+            ticket.is_some_and(|ticket| ticket.state == TicketState::Shopping)
+        };
         let holds = Self::sales_of(showtime, &self.dates).flat_map(|sale| self.stock.live_holds(sale));
         let tickets = holds.filter_map(|hold| self.tickets.get(&hold).copied().flatten());
-        tickets.filter(|ticket| ticket.queue.showtime() == showtime).map(|ticket| ticket.number).collect()
+        let numbers = tickets.filter(|ticket| ticket.queue.showtime() == showtime).map(|ticket| ticket.number);
+        numbers.filter(is_shopping).collect()
     }
 
     /// The free seats that limit admission.
@@ -479,6 +513,7 @@ impl Lines {
         self.track_tour(showtime, record, reported)?;
         self.count_seats(showtime, &record.event)
             .and_then(|()| self.apply_to_queue(showtime, record))
+            .and_then(|()| self.check_excluded(showtime, &record.event))
             .and_then(|()| self.rank_offers(showtime, &record.event, reported))
             .map_err(|what| format!("event {}: {what}", record.sequence))
     }
@@ -552,8 +587,7 @@ impl Lines {
         if let ShardCommand::HoldSeats(request) = command {
             return Some((self.queue_of_turn(showtime, user, request.ticket), user, request.ticket));
         }
-        let latest = self.lines.get(&showtime)?.tickets.iter().rposition(|ticket| ticket.user == user);
-        Some((showtime, user, latest.map(|index| TicketNumber(index as u64 + 1))))
+        Some((showtime, user, self.lines.get(&showtime)?.current.get(&user).copied()))
     }
 
     fn check_shopper(&mut self, id: ShowtimeId, user: UserId, ticket: Option<TicketNumber>) -> Result<(), String> {
@@ -620,6 +654,9 @@ impl Checker for Lines {
                         TicketState::Called if !line.has_stopped_turns(showtime) => TicketState::Called,
                         TicketState::Prequeue | TicketState::Waiting | TicketState::Called if is_closed => {
                             TicketState::Closed
+                        }
+                        TicketState::Expired if view.state == TicketState::Left && line.may_have_left(ticket) => {
+                            TicketState::Left
                         }
                         state => state,
                     };

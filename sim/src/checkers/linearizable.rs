@@ -22,7 +22,7 @@ mod search;
 mod tests;
 
 use super::checker::undoes_turns;
-use super::{Checker, Observation, hold_request, joined_waitlist, ordered_hold, taken_back};
+use super::{Checker, Observation, hold_request, joined_waitlist, ordered_hold, recorded_payment, taken_back};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
 use register::Effect;
@@ -33,8 +33,8 @@ use std::time::Duration;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     ChangeHold, ENDED_BLOCK_REASON, Event, GroupId, HoldAnswer, HoldId, HoldView, LeaveQueue, LeaveWaitlist,
-    OCCUPIED_BLOCK_REASON, OfferId, OrderId, OrderState, Outcome, RecordPayment, RecordTransfer, Refusal, Reply,
-    RequestId, SeatChoice, SeatId, ShardAnswer, ShardCommand, ShowtimeId, Timestamp, UserId,
+    OCCUPIED_BLOCK_REASON, OfferId, OrderId, OrderState, Outcome, Refusal, Reply, RequestId, SeatChoice, SeatId,
+    ShardAnswer, ShardCommand, ShowtimeId, Timestamp, TourChange, TourId, UserId,
 };
 
 /// The search gives up after this many states.
@@ -77,6 +77,17 @@ struct Hold {
     is_granted: bool,
     /// Whether the hold may have released some of its seats.
     is_changed: bool,
+}
+
+/// The order for which a command records money.
+fn paid_order(command: &ShardCommand) -> Option<OrderId> {
+    match command {
+        ShardCommand::RecordTransfer(request) => Some(request.order),
+        ShardCommand::BookStatementLine(request) | ShardCommand::BookSeparateTransfer(request) => {
+            Some(request.transfer.order)
+        }
+        command => recorded_payment(command).map(|request| request.order),
+    }
 }
 
 impl Linearizable {
@@ -253,6 +264,22 @@ impl Linearizable {
         strangers
     }
 
+    /// The history index from which staff may have taken seats away in each tour. An exclusion does that long after its
+    /// reply, and a restored place ends its owner's other place.
+    fn first_interventions(&self) -> BTreeMap<TourId, usize> {
+        let mut first = BTreeMap::new();
+        for (call, called, _) in self.calls.values() {
+            if let Ask::Shard(command) = &call.ask
+                && let ShardCommand::ChangeTour(request) = &**command
+                && matches!(request.change, TourChange::Exclude(_) | TourChange::RestoreTurn(_))
+            {
+                let earliest = first.entry(request.tour).or_insert(*called);
+                *earliest = (*called).min(*earliest);
+            }
+        }
+        first
+    }
+
     /// Builds the history of each seat that clients observed.
     fn seat_histories(&self) -> BTreeMap<(ShowtimeId, SeatId), SeatHistory> {
         let (holds, orders) = self.holds();
@@ -351,6 +378,7 @@ impl Linearizable {
                 }
                 (
                     ShardCommand::RecordPayment(_)
+                    | ShardCommand::RecordCardPayment(_)
                     | ShardCommand::RecordTransfer(_)
                     | ShardCommand::BookStatementLine(_)
                     | ShardCommand::BookSeparateTransfer(_),
@@ -358,18 +386,8 @@ impl Linearizable {
                 ) if order.state == OrderState::Completed => {
                     put(order.showtime, &mut order.places.seats.iter().copied(), certain(Effect::Sell(order.hold)));
                 }
-                (ShardCommand::BookStatementLine(request) | ShardCommand::BookSeparateTransfer(request), None) => {
-                    let order = &request.transfer.order;
-                    if let Some((id, hold)) = orders.get(order).and_then(|id| Some((*id, holds.get(id)?))) {
-                        put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Sell(id)));
-                    }
-                }
-                (
-                    ShardCommand::RecordPayment(RecordPayment { order, .. })
-                    | ShardCommand::RecordTransfer(RecordTransfer { order, .. }),
-                    None,
-                ) => {
-                    if let Some((id, hold)) = orders.get(order).and_then(|id| Some((*id, holds.get(id)?))) {
+                (command, None) if let Some(order) = paid_order(command) => {
+                    if let Some((id, hold)) = orders.get(&order).and_then(|id| Some((*id, holds.get(id)?))) {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Sell(id)));
                     }
                 }
@@ -434,10 +452,15 @@ impl Linearizable {
             let block = Operation { effect: Effect::Block, called: 0, returned: usize::MAX, is_optional: true };
             put(*showtime, &mut seats.iter().copied(), block);
         }
+        let interventions = self.first_interventions();
         for (&id, hold) in &holds {
             let over =
                 Operation { effect: Effect::Free(id), called: hold.over_from, returned: usize::MAX, is_optional: true };
             put(hold.showtime, &mut hold.seats.iter().copied(), over);
+            // This release comes in addition to the expiry, because an order that was paid late can be refunded.
+            if let Some(&called) = hold.showtime.tour().and_then(|tour| interventions.get(&tour)) {
+                put(hold.showtime, &mut hold.seats.iter().copied(), Operation { called, ..over });
+            }
             if !hold.is_granted {
                 // The hold was an offer of the waitlist, or the reply that granted it was lost.
                 let taken = Operation { effect: Effect::Take(id), called: 0, ..over };

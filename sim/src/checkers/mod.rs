@@ -22,6 +22,7 @@ pub mod draw;
 pub mod durability;
 pub mod elections;
 mod exchange_rule;
+mod exclusions;
 pub mod families;
 pub mod formed;
 pub mod inventory;
@@ -63,14 +64,16 @@ pub mod waitlist;
 
 #[cfg(test)]
 mod stage;
+#[cfg(test)]
+mod tour_stage;
 
 pub use crate::history::Sent;
 pub use crate::player::AppliedEntry;
 pub use checker::Checker;
-pub(crate) use checker::is_left_to_staff;
 use checker::{
-    HoldRequest, accepted_command, applied_changes, changed_sale, entered_waitlist, hold_request, joined_waitlist,
-    ordered_hold, taken_back, undone,
+    HoldRequest, applied_changes, changed_sale, entered_waitlist, hold_request, joined_waitlist, ordered_hold,
+    recorded_payment, shown_credentials, taken_back, undone,
 };
+pub(crate) use checker::{accepted_command, is_left_to_staff, refunded_in_tour};
 pub use observation::{NodeObservation, Observation, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};

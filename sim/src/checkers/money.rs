@@ -64,6 +64,8 @@ pub struct MoneyAtRest {
     payments: BTreeSet<(OrderId, PaymentId)>,
     /// Refunds that were recorded as done: the amount, and whether it bounced since.
     refunds: BTreeMap<(OrderId, PaymentId), (Money, bool)>,
+    /// The order of a tour whose passes were just voided, and whose seats are released next.
+    voided: Option<OrderId>,
 }
 
 impl MoneyAtRest {
@@ -238,6 +240,7 @@ impl MoneyAtRest {
             Event::PassesVoided { order, line_ids, .. } if !self.order(*order)?.lines.is_empty() => {
                 self.take_back(*order, total_of(&self.lines(*order, line_ids)?))?;
             }
+            Event::PassesVoided { order, .. } if showtime.tour().is_some() => self.voided = Some(*order),
             Event::OrderPlaced { order, places, total, .. } => {
                 let hold = command.and_then(ordered_hold).map(|(hold, _)| hold);
                 let prices = self.prices.prices_of(showtime, hold)?.to_vec();
@@ -290,7 +293,8 @@ impl MoneyAtRest {
                 }
             }
             Event::SeatsReleased { places, .. } => {
-                let Some(order) = self.refunded(showtime, places, reported) else { return Ok(()) };
+                let order = self.voided.take().or_else(|| self.refunded(showtime, places, reported));
+                let Some(order) = order else { return Ok(()) };
                 if self.order(order)?.lines.is_empty() {
                     self.take_back(order, self.price(order, places)?)?;
                 }
@@ -305,10 +309,11 @@ impl MoneyAtRest {
                 let is_refund =
                     |it: &ShardCommand| matches!(it, ShardCommand::RefundPart(_)) || taken_back(it).is_some();
                 let by_organiser = exchange.is_none() && command.is_some_and(is_refund);
-                let is_called_off = self.called_off.contains(&showtime);
+                // A cancellation and an exclusion refund in steps, without a command.
+                let is_automatic = self.called_off.contains(&showtime) || command.is_none();
                 let account = self.account(*order, amount.currency)?;
                 // The previous event released the order's seats.
-                let by_organiser = by_organiser || is_called_off && account.spared < 0;
+                let by_organiser = by_organiser || is_automatic && account.spared < 0;
                 account.due += amount.amount;
                 account.spared += if by_organiser { amount.amount } else { 0 };
             }

@@ -4,9 +4,9 @@ use super::checker::Checker;
 use super::observation::Observation;
 use super::{
     acknowledged, address_limit, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability,
-    elections, families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer,
-    one_holder, outcomes, owners, paid_once, pass_terms, passes, promo_codes, provider, reads, receipts, removals,
-    replay, seats, served, sessions, tickets, tour_limit, views, waitlist,
+    elections, exclusions, families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony,
+    one_answer, one_holder, outcomes, owners, paid_once, pass_terms, passes, promo_codes, provider, reads, receipts,
+    removals, replay, seats, served, sessions, tickets, tour_limit, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -64,6 +64,7 @@ pub fn all() -> Panel {
         Box::new(delivered::Delivered::default()),
         Box::new(audits::Audits::default()),
         Box::new(outcomes::Outcomes::default()),
+        Box::new(exclusions::Exclusions::default()),
         Box::new(seats::Seats::default()),
         Box::new(owners::Owners::default()),
         Box::new(inventory::Inventory::default()),

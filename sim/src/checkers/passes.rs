@@ -2,7 +2,7 @@
 //! refunded pass admits nobody. A pass that has admitted somebody is neither returned nor transferred, and its buyer
 //! cannot return a pass that was given away. The same holds for exchanges and voided sales.
 
-use super::{Checker, Observation, taken_back};
+use super::{Checker, Observation, refunded_in_tour, taken_back};
 use crate::history::Ask;
 use crate::order_query::GetOrder;
 use crate::player::CommandResult;
@@ -186,7 +186,16 @@ impl Checker for Passes {
     }
 
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
-        observation.played.iter().flat_map(|played| &played.commands).try_for_each(|reported| self.command(reported))
+        for played in &observation.played {
+            // An exclusion refunds passes without a command.
+            for record in played.due.iter().filter(|record| refunded_in_tour(record).is_some()) {
+                if let Event::PassesVoided { order, line_ids, .. } = &record.event {
+                    self.void(*order, line_ids.clone());
+                }
+            }
+            played.commands.iter().try_for_each(|reported| self.command(reported))?;
+        }
+        Ok(())
     }
 
     fn finish(&mut self, last: &Observation) -> Result<(), String> {

@@ -3,15 +3,14 @@
 //! through a provider webhook. Refunds never exceed charges. At the end, no order's net payment exceeds its price, and
 //! the ledger matches the provider's balance.
 
-use super::{Checker, Observation};
+use super::{Checker, Observation, recorded_payment};
 use crate::history::{Ask, Happening};
 use crate::names::PROVIDER;
 use crate::order_query::GetOrder;
 use crate::visits::{self, Charged, PaymentStatus, Refunded, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Currency, Event as Fact, Money, OrderId, OrderState, PaymentId, PaymentOutcome, RecordPayment, RecordTransfer,
-    RequestId, ShardCommand, order_part,
+    Currency, Event as Fact, Money, OrderId, OrderState, PaymentId, PaymentOutcome, RequestId, ShardCommand, order_part,
 };
 
 /// Checks that the payment provider and the log agree on every charge and refund.
@@ -135,11 +134,10 @@ impl Provider {
             && let Ask::Shard(command) = ask
         {
             self.others.extend(match &**command {
-                ShardCommand::RecordPayment(RecordPayment { payment, .. })
-                | ShardCommand::RecordTransfer(RecordTransfer { payment, .. }) => Some(*payment),
+                ShardCommand::RecordTransfer(request) => Some(request.payment),
                 ShardCommand::SellAtCounter(request) => Some(request.payment_id),
                 ShardCommand::ExchangeSeats(request) => Some(request.payment_id),
-                _ => None,
+                command => recorded_payment(command).map(|request| request.payment),
             });
         }
     }
@@ -192,7 +190,7 @@ impl Checker for Provider {
         }
         for reported in observation.played.iter().flat_map(|played| &played.commands) {
             if let Ask::Shard(command) = &reported.ask
-                && let ShardCommand::RecordPayment(ask) = &**command
+                && let Some(ask) = recorded_payment(command)
                 && reported.reply.result.is_ok()
                 && reported.request.is_some_and(|request| !self.webhook_requests.contains(&request))
             {

@@ -1,16 +1,16 @@
 //! A seat has at most one owner at a time, according to clients' replies. The log is used only to find holds that ended
-//! because staff took a turn away.
+//! because staff took a turn away, and the seats that were freed in a tour, where an exclusion frees them without a call.
 //!
 //! All other facts about holds and orders come from replies. If a call may free seats, they count as free from the
 //! start of the call, whatever its outcome. A group's replies are ordered by position. Deadlines are in log time, which
 //! replies carry.
 
-use super::{Checker, Observation, changed_sale, ordered_hold, taken_back, undone};
+use super::{Checker, Observation, changed_sale, ordered_hold, refunded_in_tour, taken_back, undone};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    HoldId, HoldView, Millis, OrderId, OrderState, OrderView, Outcome, SalePatch, SeatId, ShardCommand, ShowtimeId,
-    Timestamp, UserId,
+    Event, EventRecord, HoldId, HoldView, Millis, OrderId, OrderState, OrderView, Outcome, SalePatch, SeatId,
+    ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 /// Checks that a seat has at most one owner at a time, according to clients' replies.
@@ -139,12 +139,27 @@ impl Seats {
                     self.freed.insert(request.exchange.hold);
                 }
                 if let Some((order, _)) = taken_back(command) {
-                    self.refunded.insert(order);
-                    // If no client was told of the order, there is no claim yet.
-                    self.freed.extend(self.orders.get(&order));
+                    self.refund(order);
                 }
             }
         }
+    }
+
+    fn record_tour_event(&mut self, record: &EventRecord) {
+        if let Some(order) = refunded_in_tour(record) {
+            self.refund(order);
+        }
+        if let Event::HoldReleased { hold, .. } = record.event
+            && record.showtime.and_then(ShowtimeId::tour).is_some()
+        {
+            self.freed.insert(hold);
+        }
+    }
+
+    fn refund(&mut self, order: OrderId) {
+        self.refunded.insert(order);
+        // If no client was told of the order, there is no claim yet.
+        self.freed.extend(self.orders.get(&order));
     }
 
     fn free(&mut self, is_theirs: impl Fn(&Claim) -> bool) {
@@ -160,6 +175,7 @@ impl Checker for Seats {
 
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         self.freed.extend(undone(observation));
+        observation.played.iter().flat_map(|played| played.events()).for_each(|record| self.record_tour_event(record));
         for happening in &observation.happenings {
             match happening {
                 Happening::Called(call) => self.record_call(call),

@@ -4,9 +4,10 @@
 //!
 //! In the simulator, a tour has only numbered seats, and its limit never changes.
 
+use super::checker::Applicant;
 use super::levels::Levels;
 use super::sessions::identity_command;
-use super::{Checker, Observation, accepted_command};
+use super::{Checker, Observation, accepted_command, shown_credentials};
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -111,12 +112,9 @@ impl TourLimits {
         {
             self.codes.retain(|_, owner| owner != user);
         }
-        if accepted.is_some()
-            && let Some(IdentityCommand::Qualify { showtime, user, credentials, joins: true }) =
-                identity_command(&reported.ask)
-            && showtime.is_round()
-            && let Some(code) = credentials.code.or(credentials.address.map(|address| address.0))
-            && let Some(other) = self.codes.insert((*showtime, code), *user).filter(|other| other != user)
+        if let Some(applicant @ Applicant { showtime, user, .. }) = accepted.and_then(shown_credentials)
+            && let Some(code) = applicant.claim()
+            && let Some(other) = self.codes.insert((showtime, code), user).filter(|&other| other != user)
         {
             return Err(format!("{user} and {other} have both joined {showtime} with the code {code}"));
         }

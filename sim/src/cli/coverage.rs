@@ -104,6 +104,16 @@ const BOX_OFFICE: &[&str] = &[
 /// Cases of tours that must occur at least once. See `Moment`.
 const TOURS: &[&str] = &["basket-cancelled", "cap-reached", "offered-by-draw", "seats-promised", "wheelchair-offered"];
 
+/// Cases of exclusions and support that must occur at least once. See `Moment`.
+const EXCLUSIONS: &[&str] = &[
+    "barred-card-refunded",
+    "buyer-readmitted",
+    "excluded-buyer-refunded",
+    "excluded-buyer-refused",
+    "place-restored",
+    "turn-restored",
+];
+
 /// Cases of balancing that must occur at least once. See `Moment`.
 const BALANCING: &[&str] = &["automatic-move", "freeze"];
 
@@ -151,7 +161,7 @@ impl Coverage {
             (category::PROVIDER, WEBHOOKS.to_vec()),
             (category::UPGRADES, UPGRADES.to_vec()),
             (category::RELAYS, RELAYS.to_vec()),
-            (category::PROBES, [TOURS, BALANCING].concat()),
+            (category::PROBES, [TOURS, EXCLUSIONS, BALANCING].concat()),
         ];
         let all =
             required.into_iter().flat_map(|(category, names)| names.into_iter().map(move |name| (category, name)));

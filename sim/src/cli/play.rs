@@ -104,7 +104,8 @@ impl Program {
         }
         if scenario.is_none() && !self.is_plain() {
             script.settings.retain(|name, _| {
-                !["adapter", "browsers", "liveness", "disaster", "balancing", "small ballot"].contains(name)
+                !["adapter", "browsers", "liveness", "disaster", "balancing", "small ballot", "tout tours"]
+                    .contains(name)
             });
         }
         script.settings.extend(scenario.and(given).map(|luck| ("seed", luck.to_string())));

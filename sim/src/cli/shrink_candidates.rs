@@ -52,6 +52,7 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("gateways", options.gateways, 1),
         ("clerks", plan.clerks, 0),
         ("browsers", plan.browsers, 0),
+        ("tout tours", plan.tout_tours, 0),
         ("accounts", options.accounts, 0),
         ("relays", options.relays, 0),
         ("showtimes", options.showtimes, 1),

@@ -1,20 +1,25 @@
 //! Counts the events that a scenario's steps can wait for.
 
-use crate::checkers::Observation;
 use crate::checkers::timely::time_of;
+use crate::checkers::{Observation, accepted_command, refunded_in_tour};
 use crate::history::{Ask, Happening};
 use crate::plant::Plant;
+use crate::player::Played;
 use crate::sentence::{Meaning, Sentence, Trigger};
 use crate::visits::{self, Charged, Refunded};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use vestibule_engine::{Event, EventRecord, HoldId, OrderId, ShardCommand, ShowtimeId, TicketNumber, UserId};
+use vestibule_engine::{
+    Event, EventRecord, HoldId, OrderId, ShardCommand, ShowtimeId, TicketNumber, TourChange, UserId,
+};
 
 pub(super) struct Occurrences {
     /// The length of a simulation step.
     tick: Duration,
     /// Events of a whole showtime have no user.
     counts: BTreeMap<(Trigger, ShowtimeId, Option<UserId>), u64>,
+    /// The events of exclusions, in any tour.
+    exclusions: BTreeMap<Trigger, u64>,
     opens_at: BTreeMap<ShowtimeId, Duration>,
     tickets: BTreeMap<(ShowtimeId, TicketNumber), UserId>,
     holds: BTreeMap<HoldId, UserId>,
@@ -26,6 +31,7 @@ impl Occurrences {
         Self {
             tick,
             counts: Default::default(),
+            exclusions: Default::default(),
             opens_at: Default::default(),
             tickets: Default::default(),
             holds: Default::default(),
@@ -46,6 +52,9 @@ impl Occurrences {
             }
             Trigger::LeaderElected => event.group.and_then(|group| plant.leader(group)).map_or(0, |(_, term)| term),
             Trigger::CrashPointReached => event.edge.and_then(|edge| plant.passed().get(&edge).copied()).unwrap_or(0),
+            Trigger::ExclusionBegins | Trigger::ExclusionRefunds | Trigger::ExclusionUndone => {
+                self.exclusions.get(&trigger).copied().unwrap_or(0)
+            }
             _ => counted,
         }
     }
@@ -59,6 +68,7 @@ impl Occurrences {
             }
         }
         observation.played.iter().flat_map(|played| played.events()).for_each(|record| self.observe_event(record));
+        observation.played.iter().for_each(|played| self.observe_exclusions(played));
         for event in &observation.visits {
             let (trigger, order) = match event {
                 visits::Event::Charged(Charged { order, .. }) => (Trigger::Charged, order),
@@ -107,6 +117,24 @@ impl Occurrences {
             _ => return,
         };
         self.record(trigger, showtime, user);
+    }
+
+    /// Each event occurs with the first step of its stage, so a fault interrupts an exclusion that needs several.
+    fn observe_exclusions(&mut self, played: &Played) {
+        let is_cancelled = |date| self.counts.contains_key(&(Trigger::ShowtimeCancelled, date, None));
+        let of_live_dates = played.due.iter().filter(|record| !record.showtime.is_some_and(is_cancelled));
+        let refunds = of_live_dates.filter_map(refunded_in_tour).map(|_| Trigger::ExclusionRefunds);
+        let decisions = played.commands.iter().filter_map(accepted_command).filter_map(|command| {
+            let ShardCommand::ChangeTour(request) = command else { return None };
+            match request.change {
+                TourChange::Exclude(_) => Some(Trigger::ExclusionBegins),
+                TourChange::UndoExclusion(_) => Some(Trigger::ExclusionUndone),
+                _ => None,
+            }
+        });
+        for trigger in refunds.chain(decisions) {
+            *self.exclusions.entry(trigger).or_default() += 1;
+        }
     }
 
     fn record(&mut self, trigger: Trigger, showtime: ShowtimeId, user: Option<UserId>) {

@@ -133,7 +133,9 @@ impl ProviderLedger {
         let charged = Charged { outcome, ..page.charge };
         let what = if page.is_wrong { "page-wrong-sum" } else { "page-paid" };
         page.status = match outcome {
-            PaymentOutcome::Succeeded => Status::Paid { amount: charged.amount, charge: charge_of(reference) },
+            PaymentOutcome::Succeeded => {
+                Status::Paid { amount: charged.amount, charge: charge_of(reference), fingerprint: None }
+            }
             PaymentOutcome::Failed => Status::Failed,
         };
         inner.count(if outcome == PaymentOutcome::Succeeded { what } else { "page-declined" });

@@ -18,8 +18,8 @@ const AFTER_LAST: Duration = Duration::from_secs(3);
 /// The maximum number of named buyers. Each has a machine, and the network needs a link for every pair of machines.
 const PEOPLE_MAX: usize = 30;
 /// Even with `like`, a scenario has these settings only if it asks for them.
-const NOT_INHERITED: [&str; 8] =
-    ["faults", "clerks", "adapter", "browsers", "liveness", "disaster", "balancing", "small ballot"];
+const NOT_INHERITED: [&str; 9] =
+    ["faults", "clerks", "adapter", "browsers", "liveness", "disaster", "balancing", "small ballot", "tout tours"];
 
 /// The hosts that a custom simulation has added.
 #[derive(Debug, Clone, Default)]
@@ -144,6 +144,11 @@ fn check(sentence: &Sentence, when: When, plan: &Plan, people: &BTreeSet<String>
         {
             Err("the sale has no draw: set `queue = draw`".to_owned())
         }
+        Meaning::Trigger(Trigger::ExclusionBegins | Trigger::ExclusionRefunds | Trigger::ExclusionUndone)
+            if plan.tout_tours == 0 =>
+        {
+            Err("nobody is excluded: set `tout tours = 9`".to_owned())
+        }
         Meaning::Fact(Fact::IsBalanced) if options.balancing.is_none() => {
             Err("the nodes are not balanced automatically: set `balancing = yes`".to_owned())
         }
@@ -231,6 +236,7 @@ mod tests {
     fn invalid_scenarios_are_rejected() {
         for (text, words) in [
             ("nodes = 2", "`nodes = 2`: `2` is not a number from 3 to 7"),
+            ("when an exclusion begins: node 1 is killed", "set `tout tours = 9`"),
             ("queue = long", "not one of `none`, `fifo`, `draw`"),
             ("latency = 9 ms to 2 ms", "not from 9 ms"),
             ("faults = random", "add `like = seed 7`"),

@@ -2,7 +2,9 @@
 
 use super::settings::{ADAPTERS, SETTINGS};
 use crate::options::lasting::{Disaster, LastingFault};
-use crate::plan::{Step, When, adapter_of_seed, browsers_of_seed, clerks_of_seed, has_small_ballot};
+use crate::plan::{
+    Step, When, adapter_of_seed, browsers_of_seed, clerks_of_seed, has_small_ballot, tout_tours_of_seed,
+};
 use crate::sentence::{Meaning, Sentence, Span, Who, read_span};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -36,6 +38,7 @@ impl Script {
             .with("faults", "random")
             .with("balancing", "random")
             .with("small ballot", if has_small_ballot(seed) { "yes" } else { "no" })
+            .with("tout tours", tout_tours_of_seed(seed))
             .with("clerks", clerks_of_seed(seed))
             .with("liveness", LastingFault::of_seed(seed).map_or("no", LastingFault::name))
             .with("disaster", Disaster::of_seed(seed).map_or("no", Disaster::name))

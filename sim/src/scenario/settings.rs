@@ -271,6 +271,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("small ballot", "no", "`yes`: the staff also sell a ballot with one winner", |plan, value| {
         plan.has_small_ballot = choice(value, YES)?
     }),
+    setting!("tout tours", "0", "0 to 99 tours in turn, in each of which staff exclude a tout", |plan, value| {
+        plan.tout_tours = number(value, 0..=99)? as usize
+    }),
     setting!("attempts", "4", "the most attempts of one HTTP call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32
     }),

@@ -168,6 +168,9 @@ pub(crate) const TRIGGERS: &[(Trigger, &str)] = &[
     (Trigger::Charged, "the charge of NAME reaches the provider"),
     (Trigger::TicketsIssued, "NAME gets tickets"),
     (Trigger::Refunded, "the refund of NAME reaches the provider"),
+    (Trigger::ExclusionBegins, "an exclusion begins"),
+    (Trigger::ExclusionRefunds, "an exclusion refunds an order"),
+    (Trigger::ExclusionUndone, "an exclusion is undone"),
     (Trigger::LeaderElected, "GROUP elects a leader"),
     (Trigger::CrashPointReached, "a node reaches CRASH_POINT"),
 ];
@@ -220,6 +223,12 @@ pub(crate) const DEMANDS: &[(Demand, &str)] = &[
     (Demand::Came(Moment::BasketCancelled), "a cancellation released a basket"),
     (Demand::Came(Moment::OfferedByDraw), "an offer followed the draw"),
     (Demand::Came(Moment::WheelchairOffered), "a wheelchair space was offered"),
+    (Demand::Came(Moment::ExcludedBuyerRefused), "an excluded buyer was refused"),
+    (Demand::Came(Moment::ExcludedBuyerRefunded), "an excluded buyer was refunded"),
+    (Demand::Came(Moment::BarredCardRefunded), "a payment with a barred card was refunded"),
+    (Demand::Came(Moment::BuyerReadmitted), "an excluded buyer was readmitted"),
+    (Demand::Came(Moment::PlaceRestored), "a place was given back"),
+    (Demand::Came(Moment::TurnRestored), "a turn was given back"),
 ];
 
 /// Every pattern with its meaning, except the aliases.

@@ -133,6 +133,9 @@ pub(crate) enum Trigger {
     Charged,
     TicketsIssued,
     Refunded,
+    ExclusionBegins,
+    ExclusionRefunds,
+    ExclusionUndone,
     LeaderElected,
     CrashPointReached,
 }

@@ -15,7 +15,7 @@ const SCRIPT: &str = include_str!("../../page/run.js");
 const STYLE: &str = include_str!("../../page/page.css");
 
 /// The organisation's and the simulator's background clients, which share one lane of the timeline.
-const STAFF: [&str; 13] = [
+const STAFF: [&str; 14] = [
     "accounts",
     "caretaker",
     "clerk-",
@@ -25,6 +25,7 @@ const STAFF: [&str; 13] = [
     "offender",
     "organiser",
     "promoter",
+    "promoter-",
     "reader-",
     "registrar",
     "sink",

@@ -208,7 +208,7 @@ impl Provider for SimProvider {
 
 fn status_of(outcome: PaymentOutcome, amount: Money) -> Status {
     match outcome {
-        PaymentOutcome::Succeeded => Status::Paid { amount, charge: String::new() },
+        PaymentOutcome::Succeeded => Status::Paid { amount, charge: String::new(), fingerprint: None },
         PaymentOutcome::Failed => Status::Failed,
     }
 }

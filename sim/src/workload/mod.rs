@@ -42,4 +42,4 @@ pub use setup::ORGANISATION;
 #[cfg(test)]
 pub(crate) use setup::prices;
 pub use shop::{SaleCatalogue, Shop, Stage};
-pub(crate) use tour::sell_tour;
+pub(crate) use tour::{sell_tour, sell_tours_with_tout};

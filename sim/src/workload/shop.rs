@@ -6,7 +6,7 @@ use crate::web_state::Web;
 use std::sync::atomic::{AtomicBool, AtomicU8, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
-use vestibule_engine::{EventId, HoldId, OrderId, OrganisationId, SeatMap, ShowtimeId, VenueId};
+use vestibule_engine::{EventId, HoldId, OrderId, OrganisationId, SeatMap, ShowtimeId, TourId, VenueId};
 
 /// The stage of a run, as its clients see it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,12 +48,14 @@ pub struct Shop {
     pub(crate) tour: Option<FirstRound>,
     /// Whether the staff also sell a ballot with one winner.
     pub(crate) has_small_ballot: bool,
+    /// How many tours with a tout are sold.
+    pub(crate) tout_tours: usize,
     /// Whether ticket types and promo codes are on offer.
     has_ticket_types: Arc<AtomicBool>,
     /// Locked while the catalogue workload creates, cancels and refunds a showtime. A crash of its gateway unlocks it.
     pub(crate) cancellation: Arc<tokio::sync::RwLock<()>>,
-    /// What the tour workload must settle, also after a crash of its gateway.
-    unsettled_tour: Arc<Mutex<UnsettledTour>>,
+    /// What the workload of each [`TourKind`] must settle, also after a crash of its gateway.
+    unsettled_tours: Arc<[Mutex<UnsettledTour>; 2]>,
     /// The hold most recently shared with other buyers.
     shared_hold: Arc<Mutex<Option<HoldId>>>,
     /// Events sent to sinks that the checkers have not seen yet.
@@ -78,9 +80,10 @@ impl Shop {
             has_staff: true,
             tour: None,
             has_small_ballot: false,
+            tout_tours: 0,
             has_ticket_types: Arc::default(),
             cancellation: Arc::default(),
-            unsettled_tour: Arc::default(),
+            unsettled_tours: Arc::default(),
             shared_hold: Default::default(),
             sent: Default::default(),
         }
@@ -163,8 +166,8 @@ impl Shop {
         *self.catalogue.lock().expect("no holder of this lock panics") = Some(Arc::new(catalogue));
     }
 
-    pub(super) fn unsettled_tour(&self) -> MutexGuard<'_, UnsettledTour> {
-        self.unsettled_tour.lock().expect("no holder of this lock panics")
+    pub(super) fn unsettled_tour(&self, kind: TourKind) -> MutexGuard<'_, UnsettledTour> {
+        self.unsettled_tours[kind as usize].lock().expect("no holder of this lock panics")
     }
 }
 
@@ -183,9 +186,18 @@ pub struct SaleCatalogue {
     pub showtimes: Vec<ShowtimeId>,
 }
 
+/// One tour of each kind can be on sale at a time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum TourKind {
+    Usual,
+    WithTout,
+}
+
 /// The orders of a tour, and the date that is cancelled. No provider takes their payments, so no gateway refunds them.
 #[derive(Clone, Default)]
 pub(super) struct UnsettledTour {
     pub(super) orders: Vec<OrderId>,
     pub(super) cancelled: Option<ShowtimeId>,
+    /// The tour, if it may have exclusions that are still to refund orders.
+    pub(super) reviewed: Option<TourId>,
 }

@@ -3,28 +3,35 @@
 //! presale is a ballot with a slow relay, whose invitations may outlast it. The dates restrict their passes.
 //!
 //! Those buyers rarely ask for a seat that is promised to a winner, so some runs add a small ballot in which one does.
+//! Other runs add a tour with a [`tout`].
 
+mod cast;
 mod fans;
+mod staff;
+mod tout;
+
+pub(crate) use tout::sell_tours_with_tout;
 
 use super::cancellation::refund_order;
 use super::closing::{due, order};
 use super::setup::{create_club, prices};
-use super::shop::UnsettledTour;
+use super::shop::{TourKind, UnsettledTour};
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
 use crate::plan::FirstRound;
 use crate::venue::club;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     ActivateShowtime, Admission, ApplyChanges, CancelShowtime, CappedRound, ChangeTour, CreateShowtime, CreateTour,
-    DirectoryCommand, EntrantGroup, EntrantMessage, Gate, GetReachable, IdentityCommand, InvitationResult, Method,
-    Millis, NewRound, OpenQueue, Outcome, PassTerms, PaymentId, PaymentOutcome, Planned, RecordRefund, RoundCap, Sale,
-    SaleAudience, ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatMap, ShardCommand, ShowtimeChange,
-    ShowtimeId, TicketId, Timestamp, TourChange, TourId, TourLimit, TourTarget, TransferPolicy, UserId, VenueId,
-    WaitlistTerms,
+    DirectoryCommand, EntrantGroup, EntrantMessage, ExclusionStage, Gate, GetExclusions, GetReachable, IdentityCommand,
+    InvitationResult, Method, Millis, NewRound, OpenQueue, Outcome, PassTerms, PaymentId, PaymentOutcome, Planned,
+    RecordRefund, RoundCap, Sale, SaleAudience, ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatMap,
+    ShardCommand, ShowtimeChange, ShowtimeId, TicketId, Timestamp, TourChange, TourId, TourLimit, TourTarget,
+    TransferPolicy, UserId, VenueId, WaitlistTerms,
 };
 
 /// The percentage of runs with staff that have a tour.
@@ -36,6 +43,8 @@ const BY: UserId = UserId(1);
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const BALLOT_TURN: Millis = Millis(1_200);
 const HOUR: Duration = Duration::from_secs(3_600);
+/// How often a healthy cluster may answer that an exclusion has not ended. That is many times the longest delay.
+const EXCLUSION_POLLS_MAX: usize = 80;
 
 struct Tour {
     client: Client,
@@ -45,11 +54,14 @@ struct Tour {
     venue: VenueId,
     map: Arc<SeatMap>,
     has_ballot: bool,
+    kind: TourKind,
+    /// Tells the buyers to stop waiting.
+    is_over: AtomicBool,
 }
 
 /// Sells one tour in some runs. A scenario that asks for tours gets one after another.
 pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
-    settle_all(&client, &shop, &mut dice).await;
+    settle_all(&client, &shop, TourKind::Usual, &mut dice).await;
     if shop.tour.is_some() || dice.percent(SHARE) {
         sell_usual_tours(&client, &shop, &mut dice).await;
     }
@@ -57,7 +69,8 @@ pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
         sleep(dice.millis(500..=3_000)).await;
         let (Some(catalogue), true) = (shop.catalogue(), shop.stage() < Stage::Still) else { continue };
         let _running = shop.cancellation.try_read();
-        if let Some(tour) = Tour::create(&client, &shop, catalogue, Some(FirstRound::Ballot), &mut dice).await {
+        let first_round = Some(FirstRound::Ballot);
+        if let Some(tour) = Tour::create(&client, &shop, catalogue, TourKind::Usual, first_round, &mut dice).await {
             return tour.sell_small_ballot(&mut dice).await;
         }
     }
@@ -69,7 +82,7 @@ async fn sell_usual_tours(client: &Client, shop: &Shop, dice: &mut Dice) {
         let (Some(catalogue), true) = (shop.catalogue(), shop.stage() < Stage::Still) else { continue };
         // The run must not end before the refunds are paid.
         let _running = shop.cancellation.try_read();
-        if let Some(tour) = Tour::create(client, shop, catalogue, shop.tour, dice).await {
+        if let Some(tour) = Tour::create(client, shop, catalogue, TourKind::Usual, shop.tour, dice).await {
             tour.sell(dice).await;
             if shop.tour.is_none() {
                 return;
@@ -85,13 +98,31 @@ async fn cancel(client: &Client, showtime: ShowtimeId) {
     }
 }
 
-/// Pays back what the tour's orders are owed: late payments that were refused, and the tickets of the cancelled date.
-async fn settle_all(client: &Client, shop: &Shop, dice: &mut Dice) {
-    let UnsettledTour { orders, cancelled } = shop.unsettled_tour().clone();
+/// Waits until a tour's exclusions have ended. If one never does, the checker `exclusions` reports it.
+async fn await_exclusions(client: &Client, shop: &Shop, tour: TourId) {
+    let mut polls_left = EXCLUSION_POLLS_MAX;
+    while polls_left > 0 {
+        if let Some(exclusions) = client.query(GetExclusions(tour), true).await {
+            if exclusions.iter().all(|it| matches!(it.stage, ExclusionStage::Finished | ExclusionStage::Undone)) {
+                return;
+            }
+            polls_left -= usize::from(shop.stage() >= Stage::Closing);
+        }
+        sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// Pays back what the tour's orders are owed: payments that were refused, and the tickets of excluded buyers and of the
+/// cancelled date.
+async fn settle_all(client: &Client, shop: &Shop, kind: TourKind, dice: &mut Dice) {
+    let UnsettledTour { orders, cancelled, reviewed } = shop.unsettled_tour(kind).clone();
     let _running = shop.cancellation.try_read();
     // The gateway may have crashed before the cancellation was applied.
     if let Some(showtime) = cancelled {
         cancel(client, showtime).await;
+    }
+    if let Some(tour) = reviewed {
+        await_exclusions(client, shop, tour).await;
     }
     for id in orders {
         while let Some(found) = order(client, id).await {
@@ -105,7 +136,7 @@ async fn settle_all(client: &Client, shop: &Shop, dice: &mut Dice) {
             client.shard(id.group(), ShardCommand::RecordRefund(refund)).await;
         }
     }
-    *shop.unsettled_tour() = UnsettledTour::default();
+    *shop.unsettled_tour(kind) = UnsettledTour::default();
 }
 
 fn sale(method: Method) -> Sale {
@@ -142,6 +173,7 @@ impl Tour {
         client: &Client,
         shop: &Shop,
         catalogue: Arc<SaleCatalogue>,
+        kind: TourKind,
         first_round: Option<FirstRound>,
         dice: &mut Dice,
     ) -> Option<Self> {
@@ -158,6 +190,8 @@ impl Tour {
             venue,
             map,
             has_ballot: first_round.map_or_else(|| dice.percent(50), |first| first == FirstRound::Ballot),
+            kind,
+            is_over: AtomicBool::new(false),
         };
         let mut presale = round(Method::Draw, SaleAudience::Invited, dice);
         if tour.has_ballot {
@@ -167,6 +201,10 @@ impl Tour {
         let limit = TourLimit { seats_max: Some(LIMIT), counts_addresses: true };
         tour.add_round(presale, cap(50, dice), |round| TourChange::create(organisation, limit, vec![round])).await?;
         Some(tour)
+    }
+
+    fn is_over(&self) -> bool {
+        self.is_over.load(Ordering::SeqCst)
     }
 
     async fn send(&self, command: ShardCommand) -> Option<Outcome> {
@@ -227,6 +265,7 @@ impl Tour {
             .directory(DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None }))
             .await;
         let terms = match day {
+            _ if self.kind == TourKind::WithTout => PassTerms::default(),
             0 => PassTerms { transfers: TransferPolicy::Never, code_hours: None, checks_names: true },
             _ => PassTerms { transfers: TransferPolicy::FromHours(1), code_hours: Some(1), checks_names: false },
         };
@@ -245,23 +284,26 @@ impl Tour {
         self.send(ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, changes))).await
     }
 
+    async fn cancel_date(&self, date: ShowtimeId) {
+        self.shop.unsettled_tour(self.kind).cancelled = Some(date);
+        cancel(&self.client, date).await;
+    }
+
     /// Reports the ballot's invitations as sent, as a relay would. Some take longer than a turn.
     async fn send_invitations(&self, mut dice: Dice) {
-        let showtime = self.id.first_round();
         for _ in 0..if self.has_ballot { 2 * CODES } else { 0 } {
             let delay = if dice.percent(30) { 700..=1_600 } else { 50..=300 };
             sleep(dice.millis(delay)).await;
-            let query = GetReachable { showtime, from: 1, to: u64::MAX };
-            if let Some(unsent) = self.client.query(query, true).await
-                && let Some(&number) = unsent.tickets.first()
-            {
-                self.change(TourChange::NoteInvitation(
-                    TicketId { queue: showtime.own_queue(), number },
-                    InvitationResult::Sent,
-                ))
-                .await;
-            }
+            self.send_next_invitation().await;
         }
+    }
+
+    /// `None` if no invitation was reported as sent.
+    async fn send_next_invitation(&self) -> Option<Outcome> {
+        let showtime = self.id.first_round();
+        let unsent = self.client.query(GetReachable { showtime, from: 1, to: u64::MAX }, true).await?;
+        let ticket = TicketId { queue: showtime.own_queue(), number: *unsent.tickets.first()? };
+        self.change(TourChange::NoteInvitation(ticket, InvitationResult::Sent)).await
     }
 
     async fn sell(&self, dice: &mut Dice) {
@@ -291,12 +333,11 @@ impl Tour {
             }
             sleep(pauses[3]).await;
             if let Some(first) = first {
-                self.shop.unsettled_tour().cancelled = Some(first);
-                cancel(&self.client, first).await;
+                self.cancel_date(first).await;
             }
         };
         futures::join!(fans, organise, relay, planner);
-        settle_all(&self.client, &self.shop, dice).await;
+        settle_all(&self.client, &self.shop, self.kind, dice).await;
     }
 
     /// Opens the general sale while the ballot's only winner waits for the invitation, with two of four seats promised.

@@ -41,6 +41,8 @@ pub(crate) struct Books {
     pub(crate) now: u64,
     pub(crate) payments: Vec<Payment>,
     pub(crate) fate: RefundFate,
+    /// Whether the key has Stripe's permission to read charges.
+    pub(crate) may_read_charges: bool,
     /// The bodies of webhooks not yet collected.
     pub(crate) webhooks: Vec<Vec<u8>>,
     /// Maps payment ids and payment intent ids to the payment's index.
@@ -57,6 +59,8 @@ pub(crate) struct Payment {
     pub(crate) intent: String,
     pub(crate) charge: String,
     pub(crate) was_tried: bool,
+    /// The fingerprint of the buyer's card. Each payment has a card of its own, unless the test chooses one.
+    pub(crate) card: String,
     pub(crate) stage: Stage,
     pub(crate) amount: i64,
     /// The currency code in upper case.
@@ -121,6 +125,7 @@ impl Books {
             now,
             payments: Vec::new(),
             fate: RefundFate::Arrives,
+            may_read_charges: true,
             webhooks: Vec::new(),
             names: BTreeMap::new(),
             expiries: BTreeSet::new(),
@@ -162,6 +167,7 @@ impl Books {
         } else {
             payment.id = self.new_id("tr", 21);
         }
+        payment.card = format!("fingerprint{index}");
         payment.created_at = self.now;
         self.names.insert(payment.id.clone(), index);
         self.expiries.insert((payment.expires_at, index));

@@ -163,6 +163,14 @@ impl Fake {
         self.if_open(reference, |books, index| books.set_stage(index, Stage::Paid))
     }
 
+    /// Like [`pay`](Self::pay), with the card that has this fingerprint.
+    pub fn pay_with_card(&self, reference: &str, fingerprint: &str) -> bool {
+        self.if_open(reference, |books, index| {
+            fingerprint.clone_into(&mut books.payments[index].card);
+            books.set_stage(index, Stage::Paid);
+        })
+    }
+
     /// Marks the payment as paid with a different amount or currency. False if the payment is no longer open.
     pub fn pay_other(&self, reference: &str, amount_minor: i64, currency: &str) -> bool {
         self.if_open(reference, |books, index| {
@@ -235,6 +243,11 @@ impl Fake {
         let mut door = self.0.door.lock();
         door.trouble = ActiveFault(None);
         door.trouble_of_refunds = ActiveFault(None);
+    }
+
+    /// Makes the key a restricted one, which Stripe does not allow to read charges.
+    pub fn forbid_reading_charges(&self) {
+        self.books().may_read_charges = false;
     }
 
     /// Sets the outcome of refunds requested from now on.

@@ -18,7 +18,7 @@ impl Books {
             (_, Stage::Expired | Stage::Canceled) => "checkout.session.expired",
             _ => "checkout.session.completed",
         };
-        self.queue_webhook(index, kind, |books, payment| stripe::objects::session(books, payment, false));
+        self.queue_webhook(index, kind, stripe::objects::session);
     }
 
     /// Creates an already validated refund, and returns its index among the payment's refunds.

@@ -8,8 +8,8 @@ use vestibule_engine::{Currency, Money, OrderId, PaymentId, Timestamp};
 use vestibule_fakes::{Fake, RefundFate, Sent, Service, Trouble};
 use vestibule_payments::bank::payout;
 use vestibule_payments::{
-    BeginOutcome, BeginRequest, Cancel, Cause, InvalidWebhook, Payment, Provider, ProviderError, ProviderRefundRequest,
-    Reply, ReturnState, Status, Transport, WebhookEvent, settings,
+    BeginOutcome, BeginRequest, Cancel, CardFingerprint, Cause, InvalidWebhook, Payment, Provider, ProviderError,
+    ProviderRefundRequest, Reply, ReturnState, Status, Transport, WebhookEvent, settings,
 };
 
 const START_MILLIS: u64 = 1_798_000_000_000;
@@ -518,16 +518,65 @@ async fn dispute_with_long_evidence_is_read() {
     assert_eq!(states, Ok(vec![ReturnState::Failed]));
 }
 
-#[tokio::test(start_paused = true)]
-async fn paypal_payment_at_mollie_is_marked_for_payout_matching() {
-    let body =
-        r#"{"id": "tr_1", "status": "paid", "method": "paypal", "amount": {"currency": "EUR", "value": "45.00"}}"#;
-    let transport: Arc<dyn Transport> = Arc::new(Canned(200, body.to_owned()));
+/// The status of a Mollie payment of 45 euros that was paid with this method. `details` is JSON.
+async fn paid_at_mollie(method: &str, details: &str) -> Result<Status, ProviderError> {
+    let amount = r#"{"currency": "EUR", "value": "45.00"}"#;
+    let body = format!(
+        r#"{{"id": "tr_1", "status": "paid", "method": "{method}", "amount": {amount}, "details": {details}}}"#
+    );
+    let transport: Arc<dyn Transport> = Arc::new(Canned(200, body));
     let text = Fake::new(Service::Mollie, "https://pay.example", || START_MILLIS).settings("main");
     let accounts = settings::read(&text, &transport).expect("the settings are valid");
     let reference = "tr_1".to_owned();
     let charge = String::new();
     let payment = Payment { order: OrderId(1), id: PaymentId(1), amount: euros(4_500), reference, charge };
-    let status = accounts.named("main").expect("the account exists").provider.status(&payment).await;
-    assert_eq!(status, Ok(Status::Paid { amount: euros(4_500), charge: "paypal:tr_1".to_owned() }));
+    accounts.named("main").expect("the account exists").provider.status(&payment).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn paypal_payment_at_mollie_is_marked_for_payout_matching() {
+    let paid = Status::Paid { amount: euros(4_500), charge: "paypal:tr_1".to_owned(), fingerprint: None };
+    assert_eq!(paid_at_mollie("paypal", "null").await, Ok(paid));
+}
+
+#[track_caller]
+fn fingerprint_of(status: &Status) -> Option<&str> {
+    let Status::Paid { fingerprint, .. } = status else { panic!("{status:?} is not paid") };
+    fingerprint.as_ref().map(CardFingerprint::expose)
+}
+
+#[tokio::test(start_paused = true)]
+async fn paid_status_has_the_fingerprint_of_the_card() {
+    for rig in both_providers() {
+        let payment = rig.open(1).await;
+        assert!(rig.fake.pay_with_card(&payment.reference, "Xt5EWLLDS7FJjR1c"));
+        let status = rig.status(&payment).await;
+        assert_eq!(fingerprint_of(&status), Some("Xt5EWLLDS7FJjR1c"));
+        assert!(!format!("{status:?}").contains("Xt5EWLLD"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn mollie_names_the_bank_account_unless_a_credit_card_has_paid() {
+    let both = r#"{"cardFingerprint": "card", "consumerAccount": "NL91ABNA0417164300"}"#;
+    for (method, details, expected) in [
+        ("creditcard", both, Some("card")),
+        ("bancontact", both, Some("NL91ABNA0417164300")),
+        ("ideal", r#"{"consumerAccount": null}"#, None),
+        ("creditcard", r#"{"cardFingerprint": 7}"#, None),
+        ("creditcard", "[]", None),
+    ] {
+        let status = paid_at_mollie(method, details).await.expect("the details never fail a payment");
+        assert_eq!(fingerprint_of(&status), expected, "{method} {details}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn stripe_key_that_may_not_read_charges_still_takes_payments() {
+    let rig = Fixture::new(Service::Stripe);
+    rig.fake.forbid_reading_charges();
+    let payment = rig.paid(1).await;
+    let calls = rig.fake.calls();
+    assert_eq!(fingerprint_of(&rig.status(&payment).await), None);
+    assert_eq!(rig.fake.calls(), calls + 1, "the refused expansion is not tried again at once");
 }

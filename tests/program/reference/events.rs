@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use vestibule_api::event_types::{TRIAL_TYPE, published_event_types};
 use vestibule_api::events::{Audience, EventEnvelope};
 use vestibule_engine::{
-    CheckIn, Currency, DrawBundle, Event, EventRecord, GroupId, HoldId, LineId, Money, OfferId, OrderId,
-    OrganisationId, PassTransferState, PaymentId, Places, ScanAction, ScanVerdict, SeatId, SeatIndex, ShowtimeId,
-    Timestamp, TransactionKind, UserId, plan,
+    CheckIn, Currency, DrawBundle, Event, EventRecord, ExclusionNumber, GroupId, HoldId, LineId, Money, OfferId,
+    OrderId, OrganisationId, PassTransferState, PaymentId, Places, ScanAction, ScanVerdict, SeatId, SeatIndex,
+    ShowtimeId, Timestamp, TransactionKind, UserId, plan,
 };
 
 const GROUP: GroupId = GroupId(1);
@@ -175,6 +175,11 @@ fn example(kind: &str) -> (Event, &'static str) {
             Event::ShowtimeRestored { complete_until: vestibule_engine::Timestamp(0) },
             "The cluster was restored from a backup. Changes after `completeUntil` may be lost, so read the orders again.",
         ),
+        (
+            Event::BuyerExcluded { exclusion: ExclusionNumber(1), user },
+            "Staff excluded a buyer from a tour. `showtimeId` is its first round. Refunds follow separately.",
+        ),
+        (Event::BuyerReadmitted { exclusion: ExclusionNumber(1), user }, "Staff undid the exclusion of a buyer."),
     ];
     examples.into_iter().find(|(event, _)| event.kind() == kind).unwrap_or_else(|| panic!("add an example of {kind}"))
 }

@@ -1,5 +1,6 @@
 //! Samples of a ballot, and of the terms that limit resale.
 
+use super::exclusion::REFERENCE;
 use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::views::{
@@ -54,6 +55,7 @@ fn add_ballots(samples: &mut Vec<Sample>) {
             has_ended: matches!(state, BallotState::Over | BallotState::NotInvited),
             is_signed_in: index >= 4,
             ticket: (index >= 4).then(|| "ticket_13".to_owned()),
+            reference: (index >= 4).then(|| REFERENCE.to_owned()),
             place: (state == BallotState::Waiting).then_some(14_377),
             chances: (state == BallotState::Waiting)
                 .then_some(ChancesView { chance: Chance::VeryUnlikely, tickets: 0 }),

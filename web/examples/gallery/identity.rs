@@ -25,14 +25,15 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
     complimentary void exchange exchange-waived counter-payment write-off undo-scan read-codes release-code \
-    revoke-code shared-code role-change retention-change something-new";
+    revoke-code shared-code exclude exclusion-undo readmit restore-turn export-entrants \
+    role-change retention-change something-new";
 /// The settings that [`CHANGES`] lacks.
 const SETTINGS: &str = "method prequeue beacon claim session session-total hold-total payment-time limit-by-address \
     prevent-orphans accessible-hours capacity blocked admits bot-protection message phase-name \
     phase-starts phase-price entry-from entry-until entry-bands transfers-until transfer-days \
     returns-until returns-need-waitlist waitlist offer-time waitlist-early exemption-note name \
     condition enabled quota until tier percent-off amount-off unlocks uses excluded-types \
-    cap ballot-turn seller address tax-id prefix return-urls idle fail-open bind-address \
+    cap ballot-turn review seller address tax-id prefix return-urls idle fail-open bind-address \
     renew-on-activity cross-site-cookie auto-admit open-ended title description category city \
     performers length-minutes local-length-minutes interval-minutes doors-minutes age-min \
     picture-text access behind-stage time-zone currency email phone returns consent-text \

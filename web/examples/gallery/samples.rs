@@ -20,6 +20,8 @@ mod check_in;
 mod cluster;
 #[path = "counter.rs"]
 mod counter;
+#[path = "exclusion.rs"]
+mod exclusion;
 #[path = "identity.rs"]
 mod identity;
 #[path = "lists.rs"]
@@ -46,6 +48,8 @@ mod readiness;
 mod receipts;
 #[path = "reports.rs"]
 mod reports;
+#[path = "review.rs"]
+mod review;
 #[path = "room_exit.rs"]
 mod room_exit;
 #[path = "rooms.rs"]
@@ -211,7 +215,9 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     tours::add_all(&mut samples);
     supply::add_all(&mut samples);
     ballots::add_all(&mut samples);
+    exclusion::add_all(&mut samples);
     readiness::add_all(&mut samples);
+    review::add_all(&mut samples);
     samples
 }
 

@@ -1,5 +1,6 @@
 //! Samples of a tour: the buyer's pages of a round, and the organiser's.
 
+use super::exclusion::REFERENCE;
 use super::organiser::sale_stats;
 use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, euros, moment, show};
@@ -38,6 +39,7 @@ fn tour(next_round: Option<&str>) -> Option<Preserialised<TourView>> {
         tour: "tour_3".to_owned(),
         is_round: true,
         is_ballot: false,
+        has_review: false,
         limit: Some(4),
         dates: vec![date(1, 0), date(2, 5_200), date(3, 11_840)],
         is_sold_out: false,
@@ -76,6 +78,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         sample.page = Box::new(ChooseDate {
             show: Show { venue: None, ..show() },
             ticket: "ticket_13".to_owned(),
+            reference: Some(REFERENCE.to_owned()),
             session_left: Some(540),
             until: None,
             allowance: allowance(taken),

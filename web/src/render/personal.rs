@@ -12,6 +12,8 @@ use minijinja::HtmlEscape;
 const SOON_SECS: u64 = 48;
 /// Placeholders have fifteen digits, the most that Fluent's floating-point numbers hold exactly.
 const UNIT: u64 = 100_000_000_000_000;
+/// The variant for the visitors whose place has ended. Their pages differ only in the reference.
+const ENDED_PLACE_VARIANT: u8 = 64;
 
 impl QueuePage {
     /// The personal values as they appear in the HTML, always in the same order. Those that the page lacks are empty.
@@ -27,7 +29,12 @@ impl QueuePage {
         let link = self.link.as_ref();
         let position = place.map(|it| it.place).or(self.place);
         let ahead = place.map(|it| it.ahead);
-        let escaped = [self.ticket.as_ref(), link.map(|it| &it.url), link.and_then(|it| it.picture.as_ref())];
+        let escaped = [
+            self.ticket.as_ref(),
+            self.reference.as_ref(),
+            link.map(|it| &it.url),
+            link.and_then(|it| it.picture.as_ref()),
+        ];
         let plain = [
             number,
             position,
@@ -70,11 +77,13 @@ impl QueuePage {
                 variant + 2 * u8::from(*eta_seconds == Some(0))
             }
             QueueViewState::Paused { place } | QueueViewState::Returns { place: Some(place), .. } => replace(place)?,
+            _ if self.ticket.is_none() => ENDED_PLACE_VARIANT,
             _ => return None,
         };
         self.place = self.place.map(|_| random(6));
         frame.renew_after = frame.renew_after.map(|_| random(5) as u32 | 1 << 31);
         self.ticket = self.ticket.as_ref().map(|_| format!("ticket-{secret:x}"));
+        self.reference = self.reference.as_ref().map(|_| format!("reference-{secret:x}"));
         if let Some(link) = &mut self.link {
             link.url = format!("link-{secret:x}");
             link.picture = link.picture.as_ref().map(|_| format!("picture-{secret:x}"));

@@ -16,11 +16,17 @@ fn with_texts(mut sample: Sample, text: &str) -> Sample {
     buyer_pages_with_texts(&mut sample, text);
     staff_pages_with_texts(&mut sample, text);
     notifications_with_texts(&mut sample, text);
+    review_with_texts(&mut sample, text);
     sample
 }
 
 fn change_with_text(show: &mut Show, text: &str) {
     show.change.iter_mut().for_each(|change| text.clone_into(&mut change.reason));
+}
+
+fn exclusion_with_text(exclusion: &mut OwnExclusion, text: &str) {
+    text.clone_into(&mut exclusion.reason);
+    text.clone_into(&mut exclusion.contact);
 }
 
 fn passes_with_texts(rows: &mut [PassRow], text: &str) {
@@ -110,6 +116,7 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
             texts.for_each(|place| *place = other());
         }
         change_with_text(&mut order.show, text);
+        order.exclusion.iter_mut().for_each(|exclusion| exclusion_with_text(exclusion, text));
         order.directions.address.iter_mut().chain(&mut order.directions.access).for_each(|text| *text = other());
         order.email_form.rejected.iter_mut().for_each(|text| *text = other());
         passes_with_texts(&mut order.rows, text);
@@ -126,6 +133,10 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
     }
     if let Some(place) = sample.get_mut::<PlacePage>() {
         place.show.title = other();
+    }
+    if let Some(page) = sample.get_mut::<ExcludedPage>() {
+        page.show.title = other();
+        exclusion_with_text(&mut page.exclusion, text);
     }
     if let Some(page) = sample.get_mut::<CanceledPage>() {
         page.show.title = other();
@@ -456,6 +467,49 @@ fn notifications_with_texts(sample: &mut Sample, text: &str) {
         let all = page.mails.iter_mut().chain(page.open.iter_mut().map(|open| &mut open.mail));
         all.flat_map(|mail| [&mut mail.from, &mut mail.to, &mut mail.subject]).for_each(|text| *text = other());
     }
+}
+
+fn review_with_texts(sample: &mut Sample, text: &str) {
+    let mut texts: Vec<&mut String> = Vec::new();
+    if sample.is::<ReviewPage>() {
+        let page = sample.view::<ReviewPage>();
+        texts.push(&mut page.tour.show.title);
+        texts.extend(page.forms.values.values_mut().chain(page.forms.list_error.iter_mut().map(|it| &mut it.text)));
+        if let Some(groups) = &mut page.groups {
+            texts.extend(group_texts(&mut groups.within));
+            texts.extend(groups.rows.iter_mut().flat_map(|row| [&mut row.name, &mut row.query]));
+        }
+    } else if sample.is::<GroupMembersPage>() {
+        let page = sample.view::<GroupMembersPage>();
+        texts.extend(group_texts(&mut page.group).chain(people_texts(&mut page.people)));
+    } else if sample.is::<ExclusionPreviewPage>() {
+        let page = sample.view::<ExclusionPreviewPage>();
+        texts.extend(page.group.iter_mut().flat_map(group_texts));
+        texts.extend(page.unmatched.iter_mut().chain(page.forms.values.values_mut()));
+    } else if sample.is::<ExclusionPage>() {
+        let page = sample.view::<ExclusionPage>();
+        texts.extend([&mut page.exclusion.reason, &mut page.exclusion.contact]);
+        texts.extend(people_texts(&mut page.people));
+    } else if sample.is::<SupportPage>() {
+        let page = sample.view::<SupportPage>();
+        texts.extend(page.forms.values.values_mut().chain(page.ballots.iter_mut().map(|it| &mut it.name)));
+        texts.extend(page.people.iter_mut().flat_map(|people| people_texts(people)));
+    } else if let Some(page) = sample.get_mut::<EntrantsPage>() {
+        texts.push(&mut page.ballot.name);
+        texts.extend(page.entrants.iter_mut().flat_map(|it| &mut it.email));
+    }
+    texts.into_iter().for_each(|known| text.clone_into(known));
+}
+
+fn group_texts(group: &mut GroupView) -> impl Iterator<Item = &mut String> {
+    group.signals.iter_mut().map(|it| &mut it.name).chain([&mut group.query])
+}
+
+fn people_texts(people: &mut [PersonRow]) -> impl Iterator<Item = &mut String> {
+    people.iter_mut().flat_map(|person| {
+        let rounds = person.places.iter_mut().flat_map(|place| &mut place.round).map(|round| &mut round.name);
+        person.email.iter_mut().chain(rounds).chain(person.exclusion.iter_mut().map(|it| &mut it.exclusion.reason))
+    })
 }
 
 fn identity_with_texts(page: &mut IdentityPage, text: &str) {

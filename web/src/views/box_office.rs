@@ -71,6 +71,8 @@ impl PageView for RefundQuestion {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct OrganiserOrder {
     pub order: String,
+    /// The tour whose support page knows the buyer.
+    pub tour: Option<String>,
     pub show: Show,
     pub address: String,
     /// The buyer's name, if given.

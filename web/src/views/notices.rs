@@ -61,6 +61,8 @@ pub enum Notice {
     },
     /// The shopping session has expired, or the buyer was never admitted (`not_admitted`).
     NotAdmitted,
+    /// The organiser has excluded somebody with this address or code from the tour (`excluded`).
+    Excluded,
     /// The queue is full (`queue_full`).
     LineFull,
     /// The sale does not allow this now (`wrong_queue_state`, `sale_rejects`).
@@ -132,6 +134,7 @@ impl From<RefusalInfo> for Notice {
             "hold_total_reached" => Self::NoMoreTime,
             "not_called_yet" => Self::NotCalledYet { ahead: refusal.ahead.unwrap_or_default() },
             "not_admitted" | "ticket_over" => Self::NotAdmitted,
+            "excluded" => Self::Excluded,
             "queue_full" => Self::LineFull,
             "wrong_queue_state" | "sale_rejects" => Self::NotOpen,
             "beacon_missing" => Self::AwaitsRandomness,

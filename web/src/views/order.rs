@@ -1,9 +1,9 @@
 //! The checkout, order and ticket pages.
 
 use super::{
-    Awaited, BuyerStatus, Compression, FormField, Hold, HoldItem, Moment, Money, OrderReceiptsView, PageView, PassRow,
-    PassTermsView, PaymentOptions, PricedItems, ReceivedCard, RemainingTurn, SaleSchedule, SeatName, ShortLink, Show,
-    TicketChoices, VenueAccess, WaitlistOffer,
+    Awaited, BuyerStatus, Compression, FormField, Hold, HoldItem, Moment, Money, OrderReceiptsView, OwnExclusion,
+    PageView, PassRow, PassTermsView, PaymentOptions, PricedItems, ReceivedCard, RemainingTurn, SaleSchedule, SeatName,
+    ShortLink, Show, TicketChoices, VenueAccess, WaitlistOffer,
 };
 use serde::Serialize;
 
@@ -115,6 +115,8 @@ pub struct Order {
     pub directions: VenueAccess,
     /// The buyer's turn, if it goes on for another date.
     pub remaining_turn: Option<RemainingTurn>,
+    /// Set while the buyer is excluded from the order's tour.
+    pub exclusion: Option<OwnExclusion>,
 }
 
 impl PageView for Order {

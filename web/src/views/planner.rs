@@ -345,6 +345,8 @@ pub struct ReviewStep {
     pub dates_without_transfers: u64,
     /// Whether the cluster can sell in rounds.
     pub has_rounds: bool,
+    /// Whether the dates can form a tour in which staff look for touts.
+    pub offers_review: bool,
     /// The id of the event's tour that the dates can join.
     pub joinable_tour: Option<String>,
     /// What a copy takes over from its original.

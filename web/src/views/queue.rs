@@ -25,6 +25,8 @@ pub struct QueuePage {
     pub link: Option<PlaceLink>,
     /// The id of the visitor's queue ticket, which the `claim` and `leave` forms submit.
     pub ticket: Option<String>,
+    /// The reference of the visitor's latest place in a tour, even if it has ended.
+    pub reference: Option<String>,
     /// Whether positions are drawn among all buyers who join before the opening.
     pub draw: bool,
     /// The end of a FIFO queue's initial period. Buyers who join by then get random positions, and later buyers follow

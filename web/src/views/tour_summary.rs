@@ -10,6 +10,8 @@ pub struct TourView {
     pub is_round: bool,
     /// Whether the page's round is a ballot.
     pub is_ballot: bool,
+    /// Whether joining and paying store data by which staff find touts.
+    pub has_review: bool,
     pub limit: Option<u32>,
     pub dates: Vec<TourDate>,
     /// Whether no date has a place that is free or could become free.

@@ -18,6 +18,8 @@ pub struct BallotPage {
     pub has_ended: bool,
     pub is_signed_in: bool,
     pub ticket: Option<String>,
+    /// The reference of the visitor's entry.
+    pub reference: Option<String>,
     /// A waiting entrant's place among the `entries`.
     pub place: Option<u64>,
     pub chances: Option<super::ChancesView>,
@@ -40,6 +42,8 @@ impl PageView for BallotPage {
 pub struct ChooseDate {
     pub show: Show,
     pub ticket: String,
+    /// The reference of the buyer's place.
+    pub reference: Option<String>,
     pub session_left: Option<u64>,
     pub until: Option<Moment>,
     pub allowance: Option<Allowance>,

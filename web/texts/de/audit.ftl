@@ -2,6 +2,11 @@
 
 audit-role-change = Rolle geändert
 audit-retention-change = Aufbewahrungsfrist geändert
+audit-exclude = Personen von einem Verkauf ausgeschlossen
+audit-exclusion-undo = Ausschluss rückgängig gemacht
+audit-readmit = Ausgeschlossene Person wieder zugelassen
+audit-restore-turn = Warteplatz wiederhergestellt
+audit-export-entrants = Teilnehmende einer Verlosung exportiert
 audit-field-method = Warteschlangenverfahren
 audit-field-prequeue = Warteschlange öffnet
 audit-field-beacon = Öffentlicher Zufallswert
@@ -45,6 +50,7 @@ audit-field-uses = Maximale Einlösungen
 audit-field-excluded-types = Ausgenommene Ticketarten
 audit-field-cap = Höchstmenge der Runde
 audit-field-ballot-turn = Kaufzeit für Gewinner (Sekunden)
+audit-field-review = Prüfung auf Schwarzhändler
 audit-field-seller = Firmenname
 audit-field-address = Adresse
 audit-field-tax-id = USt-IdNr. oder Steuernummer

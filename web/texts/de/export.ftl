@@ -254,3 +254,20 @@ export-orders-consent-at = Werbeeinwilligung erteilt am
 export-orders-unsubscribed = Abgemeldet
 export-orders-unsubscribed-yes = ja
 export-orders-consent-text = Werbeeinwilligung
+
+## Teilnehmende einer Verlosung
+
+export-entrants-reference = Referenz
+export-entrants-email = E-Mail
+export-entrants-state = Status
+export-entrants-place = Ausgeloster Platz
+export-entrants-excluded = Ausgeschlossen
+export-entrants-excluded-yes = ja
+export-entrants-state-prequeue = Angemeldet
+export-entrants-state-waiting = Wartet
+export-entrants-state-called = Eingeladen
+export-entrants-state-shopping = Wählt Tickets
+export-entrants-state-done = Gekauft
+export-entrants-state-left = Zurückgezogen
+export-entrants-state-expired = Abgelaufen
+export-entrants-state-closed = Nicht eingeladen

@@ -227,3 +227,17 @@ notice-draw_announced = Die Auslosung ist für einen späteren Zeitpunkt angekü
 notice-draw_announced-next = Wer sich darauf verlässt, käme zu spät. Um früher auszulosen, ändern Sie den Verkaufsstart: Dann sehen alle, dass er verlegt wurde.
 wait-minutes = { $from } bis { $to } Minuten
 wait-hours = { $from } bis { $to } Stunden
+
+## Prüfung und Ausschluss in einer Tournee
+
+touts-notice = Zum Schutz vor Schwarzhandel speichert der Veranstalter Ihr Netzwerk, Ihren E-Mail-Anbieter und Ihre Zahlungskarte in codierter Form, dazu gegebenenfalls die Bewertung seines Bot-Schutzes. Jede Entscheidung trifft ein Mensch. Der Code Ihrer Karte wird 28 Tage nach dem letzten Termin gelöscht, alles andere 90 Tage nach dem Verkaufsstart.
+your-reference = Ihre Referenz:
+excluded-head = Der Veranstalter hat Sie von diesem Verkauf ausgeschlossen
+excluded-reason = Seine Begründung:
+excluded-refund-at = Ihre ungenutzten Tickets werden am { $when } storniert und erstattet, falls der Veranstalter die Entscheidung nicht zurücknimmt.
+excluded-refunded = Ihre ungenutzten Tickets sind storniert, und Sie erhalten den Kaufpreis zurück.
+excluded-contest = Diese Entscheidung hat ein Mensch getroffen. Wenn Sie sie für einen Irrtum halten, wenden Sie sich an:
+excluded-link-head = Der Veranstalter storniert diese Tickets am { $when }.
+excluded-link-contact = Wer sie bestellt hat, erhält den Kaufpreis der ungenutzten Tickets zurück. Bei Fragen wenden Sie sich an:
+notice-excluded = Mit diesen Angaben können Sie an diesem Verkauf nicht teilnehmen.
+notice-excluded-next = Wenn Sie das für einen Irrtum halten, wenden Sie sich bitte an den Veranstalter.

@@ -125,3 +125,4 @@ email-waitlist-closed-text = Der Verkauf für diesen Termin ist beendet, und die
 email-waitlist-replaced-text = Der Veranstalter hat den Verkauf für diesen Termin ersetzt. Die bisherige Warteliste ist damit geschlossen. Öffnen Sie die Veranstaltung, um nach Tickets zu sehen oder sich neu einzutragen.
 email-waitlist-limit-text = Es sind Tickets frei geworden. Zusammen mit denen, die von Ihnen oder mit dieser E-Mail-Adresse gekauft wurden, überschreiten sie aber das Ticketlimit. Wenn Sie noch weniger Tickets kaufen dürfen, können Sie sich erneut eintragen.
 email-waitlist-revoked-text = Der Veranstalter hat den Zugangscode zurückgezogen, mit dem Sie sich eingetragen haben. Auch offene Angebote gelten nicht mehr.
+email-waitlist-excluded-text = Der Veranstalter hat Ihren Eintrag auf der Warteliste beendet. Auch offene Angebote gelten nicht mehr.

@@ -2,6 +2,11 @@
 
 audit-role-change = Changed a role
 audit-retention-change = Changed data retention
+audit-exclude = Excluded people from a sale
+audit-exclusion-undo = Undid an exclusion
+audit-readmit = Readmitted an excluded buyer
+audit-restore-turn = Gave a turn back
+audit-export-entrants = Exported a ballot’s entrants
 audit-field-method = Queue method
 audit-field-prequeue = Queue opens
 audit-field-beacon = Public randomness
@@ -45,6 +50,7 @@ audit-field-uses = Maximum uses
 audit-field-excluded-types = Excluded ticket types
 audit-field-cap = Most the round may sell
 audit-field-ballot-turn = Time for winners to buy (seconds)
+audit-field-review = Review for touts
 audit-field-seller = Legal name
 audit-field-address = Address
 audit-field-tax-id = VAT or tax number

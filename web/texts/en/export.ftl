@@ -254,3 +254,20 @@ export-orders-consent-at = Marketing consent given at
 export-orders-unsubscribed = Unsubscribed
 export-orders-unsubscribed-yes = yes
 export-orders-consent-text = Marketing consent
+
+## A ballot's entrants
+
+export-entrants-reference = Reference
+export-entrants-email = Email
+export-entrants-state = Status
+export-entrants-place = Drawn place
+export-entrants-excluded = Excluded
+export-entrants-excluded-yes = yes
+export-entrants-state-prequeue = Entered
+export-entrants-state-waiting = Waiting
+export-entrants-state-called = Invited
+export-entrants-state-shopping = Choosing tickets
+export-entrants-state-done = Bought
+export-entrants-state-left = Withdrawn
+export-entrants-state-expired = Expired
+export-entrants-state-closed = Not invited

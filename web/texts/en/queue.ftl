@@ -227,3 +227,17 @@ notice-draw_announced = The draw was announced for a later time.
 notice-draw_announced-next = Buyers who rely on that time would miss it. To draw earlier, change the on-sale time so that everyone can see it has moved.
 wait-minutes = { $from } to { $to } minutes
 wait-hours = { $from } to { $to } hours
+
+## Review and exclusion in a tour
+
+touts-notice = To keep touts out, the organiser stores coded forms of your network, your email provider and your payment card, and any rating by its bot protection. A person makes every decision. Your card’s code is deleted 28 days after the last date, and the rest 90 days after the sale opens.
+your-reference = Your reference:
+excluded-head = The organiser has excluded you from this sale
+excluded-reason = Their reason:
+excluded-refund-at = Your unused tickets will be cancelled and refunded on { $when }, unless the organiser reverses this decision.
+excluded-refunded = Your unused tickets are cancelled, and you get back what you paid for them.
+excluded-contest = A person made this decision. If you think that it’s a mistake, contact:
+excluded-link-head = The organiser will cancel these tickets on { $when }.
+excluded-link-contact = The buyer gets back what they paid for unused tickets. If you have questions, contact:
+notice-excluded = You can’t take part in this sale with these details.
+notice-excluded-next = If you think that this is a mistake, please contact the organiser.

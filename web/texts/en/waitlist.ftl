@@ -125,3 +125,4 @@ email-waitlist-closed-text = Sales for this date have ended, so the waiting list
 email-waitlist-replaced-text = The organiser has replaced the sale for this date, which has closed its waiting list. Open the event to look for tickets, or to join the new list.
 email-waitlist-limit-text = Tickets became available, but with those already bought by you or with this email address, they would exceed the ticket limit. If you can still buy fewer, you can join again.
 email-waitlist-revoked-text = The organiser has withdrawn the access code with which you joined the waiting list. Any offer of tickets has ended too.
+email-waitlist-excluded-text = The organiser has ended your entry on the waiting list, and any offer of tickets with it.

@@ -251,6 +251,10 @@ pub enum ShardCommand {
     /// [`NotAdmitted`](crate::Refusal::NotAdmitted). Spaces are offered whenever that queue has nothing open, even if the
     /// sale's waitlist is off.
     RequestWheelchairSpace(Box<EnterWaitlist>),
+    /// See [`JoinRound`](crate::JoinRound).
+    JoinRound(Box<crate::JoinRound>),
+    /// See [`RecordCardPayment`](crate::RecordCardPayment).
+    RecordCardPayment(Box<crate::RecordCardPayment>),
 }
 
 impl ShardCommand {
@@ -263,6 +267,7 @@ impl ShardCommand {
     pub fn growth(&self) -> Option<Growth> {
         match self {
             Self::JoinQueue(_)
+            | Self::JoinRound(_)
             | Self::EnterWaitlist(_)
             | Self::RequestWheelchairSpace(_)
             | Self::PutContact(PutContact { contact: Some(_), .. }) => Some(Growth::Line),
@@ -291,6 +296,8 @@ impl ShardCommand {
     pub(crate) fn fingerprinted_part(&self) -> Option<Self> {
         match self {
             Self::CreateOrder(args) => Some(args.placement()),
+            Self::JoinRound(args) => Some(args.without_signals()),
+            Self::RecordCardPayment(args) => Some(Self::RecordPayment(args.payment.clone())),
             Self::BookStatementLine(args) | Self::BookSeparateTransfer(args) => {
                 Some(Self::RecordTransfer(args.transfer.clone()))
             }
@@ -445,9 +452,11 @@ impl ShardCommand {
             Self::ChangeTour(args) if args.change.needs_level_7() => (Sender::Any, Needs::level(7)),
             Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
             Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
-            Self::ChangeSettings(_) | Self::BookSeparateTransfer(_) | Self::RequestWheelchairSpace(_) => {
-                (Sender::Any, Needs::level(7))
-            }
+            Self::ChangeSettings(_)
+            | Self::BookSeparateTransfer(_)
+            | Self::RequestWheelchairSpace(_)
+            | Self::JoinRound(_)
+            | Self::RecordCardPayment(_) => (Sender::Any, Needs::level(7)),
         }
     }
 }

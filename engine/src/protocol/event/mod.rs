@@ -721,4 +721,25 @@ pub enum Event {
         /// What they are told.
         news: crate::BallotNews,
     },
+    /// `buyers.excluded`: a person is barred from a tour, and their places have ended. The event belongs to the first round.
+    BuyerExcluded {
+        /// The exclusion.
+        exclusion: crate::ExclusionNumber,
+        /// The person's account, or else the guest.
+        user: UserId,
+    },
+    /// `buyers.readmitted`: a person's exclusion was undone. It follows the events of their restored places.
+    BuyerReadmitted {
+        /// The exclusion.
+        exclusion: crate::ExclusionNumber,
+        /// The id that [`Self::BuyerExcluded`] named.
+        user: UserId,
+    },
+    /// `queue.restored`: a ticket that had ended waits again, at its own position.
+    PlaceRestored {
+        /// The ticket.
+        ticket: TicketNumber,
+        /// Whether the queue has passed that position. [`Self::QueueRecalled`] then announces its call.
+        is_passed: bool,
+    },
 }

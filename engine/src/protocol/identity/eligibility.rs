@@ -254,4 +254,6 @@ pub enum IdentityAnswer {
     AccessCode(Option<Box<AccessCodeView>>),
     /// The shared code.
     SharedCode(SharedCodeView),
+    /// For each account in turn, its confirmed address.
+    ConfirmedAddresses(Vec<Option<String>>),
 }

@@ -399,6 +399,77 @@ queries! {
         /// One entry of a ballot.
         Entrant(ticket: crate::TicketId) as GetBallotEntry in ticket.queue.group()
             => Entrant: Option<Box<crate::BallotEntry>>;
+        /// How far a tour has come now. `None` if it does not exist. For such a tour, the queries below find nothing.
+        ReviewCutoff(tour: crate::TourId) as GetReviewCutoff in tour.group()
+            => ReviewCutoff: Option<crate::ReviewCutoff>;
+        /// One signal of a tour's places, round by round.
+        Signals {
+            /// The tour.
+            tour: crate::TourId,
+            /// The signal.
+            kind: crate::SignalKind,
+            /// Only the places of this group.
+            filter: crate::SignalFilter,
+            /// The default, or the previous page's `next`.
+            from: crate::ScanCursor,
+        } as GetSignals in tour.group() => Signals: crate::SignalPage;
+        /// A tour's paid orders with their signals and cards.
+        ReviewedOrders {
+            /// The tour.
+            tour: crate::TourId,
+            /// Only the orders of this group.
+            filter: crate::SignalFilter,
+            /// The default, or the previous page's `next`.
+            from: crate::ScanCursor,
+        } as GetReviewedOrders in tour.group() => ReviewedOrders: crate::ReviewedOrderPage;
+        /// The members of a group, in the order in which an exclusion would bar them.
+        GroupMembers {
+            /// The tour.
+            tour: crate::TourId,
+            /// The group.
+            filter: crate::SignalFilter,
+            /// `None` includes the latest places and orders.
+            cutoff: Option<crate::ReviewCutoff>,
+            /// The default, or the previous page's `next`.
+            from: crate::ScanCursor,
+            /// From 1 to [`GROUP_MEMBERS_PER_ANSWER_MAX`](crate::GROUP_MEMBERS_PER_ANSWER_MAX), or else the nearest.
+            limit: u32,
+        } as GetGroupMembers in tour.group() => GroupMembers: crate::MemberPage;
+        /// For each of up to [`PEOPLE_PER_QUERY_MAX`](crate::PEOPLE_PER_QUERY_MAX) keys, the people with that key who have
+        /// taken part in a tour, sorted.
+        People(tour: crate::TourId, keys: Vec<crate::PersonKey>) as FindPeople in tour.group()
+            => People: Vec<Vec<UserId>>;
+        /// What each of these people has and had in a tour.
+        Participants(tour: crate::TourId, people: Vec<UserId>) as GetParticipants in tour.group()
+            => Participants: Vec<crate::Participant>;
+        /// What excluding up to [`PEOPLE_PER_QUERY_MAX`](crate::PEOPLE_PER_QUERY_MAX) distinct people would do.
+        ExclusionImpact(tour: crate::TourId, people: Vec<UserId>) as GetExclusionImpact in tour.group()
+            => ExclusionImpact: crate::ExclusionImpact;
+        /// A tour's exclusions, oldest first.
+        Exclusions(tour: crate::TourId) as GetExclusions in tour.group() => Exclusions: Vec<crate::ExclusionView>;
+        /// The people whom an exclusion has barred, including those who were readmitted, sorted.
+        ExcludedPeople {
+            /// The tour.
+            tour: crate::TourId,
+            /// The exclusion.
+            exclusion: crate::ExclusionNumber,
+            /// The pagination cursor: only people after this one.
+            after: Option<UserId>,
+            /// The maximum number of people; never more than [`PEOPLE_PER_QUERY_MAX`](crate::PEOPLE_PER_QUERY_MAX).
+            limit: u32,
+        } as GetExcludedPeople in tour.group() => ExcludedPeople: Vec<UserId>;
+        /// The exclusion that bars a person from a tour, or else the latest that did.
+        ExclusionNotice(tour: crate::TourId, user: UserId) as GetExclusionNotice in tour.group()
+            => ExclusionNotice: Option<Box<crate::ExclusionNotice>>;
+        /// A ballot's entries in order of their numbers, including withdrawn ones. `None` if the queue is no ballot.
+        BallotEntrants {
+            /// The ballot.
+            round: crate::QueueId,
+            /// The pagination cursor: only entries after this one. 0 is the start.
+            after: TicketNumber,
+            /// The maximum number of entries; never more than [`ENTRANTS_PER_ANSWER_MAX`](crate::ENTRANTS_PER_ANSWER_MAX).
+            limit: u32,
+        } as GetBallotEntrants in round.group() => BallotEntrants: Option<Vec<crate::BallotEntrant>>;
     }
 }
 
@@ -432,6 +503,9 @@ queries! {
             => AccessCode: Option<Box<AccessCodeView>>;
         /// The shared code of a sale.
         SharedCode(id: ShowtimeId) as GetSharedCode in id.group() => SharedCode: SharedCodeView;
+        /// The confirmed address of each of up to [`PEOPLE_PER_QUERY_MAX`](crate::PEOPLE_PER_QUERY_MAX) accounts of this
+        /// group. Requires nodes that know level 7.
+        ConfirmedAddresses(accounts: Vec<UserId>) as GetConfirmedAddresses => ConfirmedAddresses: Vec<Option<String>>;
     }
 }
 
@@ -689,4 +763,26 @@ pub enum ShardAnswer {
     SaleStatus(Option<Box<crate::PublicStatus>>),
     /// The answer to [`ShardQuery::Entrant`].
     Entrant(Option<Box<crate::BallotEntry>>),
+    /// The answer to [`ShardQuery::ReviewCutoff`].
+    ReviewCutoff(Option<crate::ReviewCutoff>),
+    /// The answer to [`ShardQuery::Signals`].
+    Signals(crate::SignalPage),
+    /// The answer to [`ShardQuery::ReviewedOrders`].
+    ReviewedOrders(crate::ReviewedOrderPage),
+    /// The answer to [`ShardQuery::GroupMembers`].
+    GroupMembers(crate::MemberPage),
+    /// The answer to [`ShardQuery::People`].
+    People(Vec<Vec<UserId>>),
+    /// The answer to [`ShardQuery::Participants`].
+    Participants(Vec<crate::Participant>),
+    /// The answer to [`ShardQuery::ExclusionImpact`].
+    ExclusionImpact(crate::ExclusionImpact),
+    /// The answer to [`ShardQuery::Exclusions`].
+    Exclusions(Vec<crate::ExclusionView>),
+    /// The answer to [`ShardQuery::ExcludedPeople`].
+    ExcludedPeople(Vec<UserId>),
+    /// The answer to [`ShardQuery::ExclusionNotice`].
+    ExclusionNotice(Option<Box<crate::ExclusionNotice>>),
+    /// The answer to [`ShardQuery::BallotEntrants`].
+    BallotEntrants(Option<Vec<crate::BallotEntrant>>),
 }

@@ -308,6 +308,15 @@ pub enum Refusal {
         /// How many more places the buyer can take on this date.
         available: u32,
     },
+    /// The tour has barred this person, or the address, access code or login that they show.
+    #[error("the organiser has excluded this buyer from the sale")]
+    Excluded,
+    /// The tour has no such exclusion, or its retention has ended.
+    #[error("there is no such exclusion")]
+    NoSuchExclusion,
+    /// The place cannot get its turn back.
+    #[error("{0}")]
+    TurnNotRestorable(crate::TurnObstacle),
 }
 
 impl From<crate::PricingRefusal> for Refusal {
@@ -359,12 +368,15 @@ impl Refusal {
             Self::NoSuchVenue => 2080,
             Self::NoSuchEvent => 2090,
             Self::NoSuchEntry => 2100,
+            Self::NoSuchExclusion => 2105,
             Self::NoSuchUser => 2110,
             Self::NoSuchNode => 2120,
             Self::NoSuchGroup => 2130,
             Self::NoSuchSink => 2140,
             Self::NoSuchSignIn => 2150,
             Self::NoSuchDelivery => 2160,
+            // An excluded buyer is told so, whatever else would stop them.
+            Self::Excluded => 2500,
             // Precedes all refusals about a sink's state.
             Self::NotLeased => 2900,
             // The state of the sale.
@@ -389,6 +401,7 @@ impl Refusal {
             Self::NotCalledYet { .. } => 4000,
             Self::TicketOver => 4010,
             Self::NotAdmitted => 4020,
+            Self::TurnNotRestorable(_) => 4030,
             // The seats.
             Self::TooManySeats { .. } => 5000,
             Self::BuyerLimit { .. } => 5010,

@@ -128,6 +128,7 @@ impl Shard {
         // Only this first step can still be refused.
         self.book_payment(
             &RecordPayment { order: id, payment, outcome: PaymentOutcome::Succeeded, amount },
+            None,
             true,
             self.state.now,
             events,

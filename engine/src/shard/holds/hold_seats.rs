@@ -27,6 +27,7 @@ impl Shard {
         let ticket = args.ticket.map(|number| TicketId { queue, number });
         let turn = self.live_turn(showtime, ticket, args.user)?;
         let wanted = showtime.named_places(&args.choice)?;
+        self.require_not_barred(args.showtime, args.user)?;
         self.check_may_hold(args.showtime, turn, channel)?;
         // A buyer with a queue ticket has already passed the gate. A buyer with a channel code is exempt.
         if sale.method == Method::Passthrough && channel.is_none() {

@@ -7,8 +7,8 @@ use crate::protocol::validation::check_capacity;
 use crate::row::join_u128;
 use crate::shard::Shard;
 use crate::{
-    AccessCodeView, CODES_AT_ONCE_MAX, Denial, Fingerprint, HoldId, IdentityAnswer, LeaveQueue, OfferId, OrderState,
-    OrderView, Outcome, QueueId, Refusal, SharedCodeView, ShowtimeId, UserId,
+    AccessCodeView, CODES_AT_ONCE_MAX, Denial, EntryEnding, Fingerprint, HoldId, IdentityAnswer, LeaveQueue, OfferId,
+    OrderState, OrderView, Outcome, QueueId, Refusal, SharedCodeView, ShowtimeId, UserId,
 };
 use std::collections::BTreeSet;
 
@@ -147,7 +147,7 @@ impl Shard {
     fn remove_from_sale(&mut self, id: QueueId, user: UserId, events: &mut Events) {
         for entry in self.waitlist_entries_of(id, user) {
             let entry = OfferId::new(self.state.group, entry);
-            self.revoke_entry(entry, user, events);
+            self.revoke_entry(entry, user, EntryEnding::Revoked, events);
         }
         let showtime = self.queue(id);
         if let Some(ticket) = showtime.queue.ticket_of(user) {

@@ -122,7 +122,7 @@ impl Shard {
     }
 
     /// The orders with this email address, newest first.
-    pub(super) fn orders_of_address(&self, address: ExactAddress) -> impl Iterator<Item = &OrderView> {
+    pub(in crate::shard) fn orders_of_address(&self, address: ExactAddress) -> impl Iterator<Item = &OrderView> {
         let index = &self.identity.addresses;
         let counters: BTreeSet<u64> = index.stored.all(address).chain(index.canonical.all(address)).collect();
         let orders = counters.into_iter().rev().filter_map(|counter| self.orders.get(counter));

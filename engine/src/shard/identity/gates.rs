@@ -5,7 +5,7 @@ use crate::group_state::Events;
 use crate::protocol::validation::{check_capacity, check_text};
 use crate::row::split_u128;
 use crate::shard::Shard;
-use crate::{Credentials, Denial, Gate, GateView, Outcome, QueueId, Refusal, SaleAudience, UserId};
+use crate::{Credentials, Denial, Fingerprint, Gate, GateView, Outcome, QueueId, Refusal, SaleAudience, UserId};
 
 /// The maximum number of invitation codes per sale.
 pub(crate) const CODES_MAX: usize = 2_000_000;
@@ -67,6 +67,7 @@ impl Shard {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         let organisation = self.showtime(queue.showtime())?.organisation();
+        self.check_bars_at_gate(queue, user, shown)?;
         let join = |shard: &mut Self, events: &mut Events| match joins {
             true => shard.enqueue_buyer(queue, user, true, events),
             false => Ok(Outcome::Done),
@@ -128,6 +129,23 @@ impl Shard {
             counts.codes_used = counts.codes_used.saturating_add(1);
         }
         Ok(outcome)
+    }
+
+    /// Refuses a barred person, and anybody who shows the address, a login or the access code of one, in any round. A buyer
+    /// who has a place keeps it, whatever they show.
+    fn check_bars_at_gate(&self, queue: QueueId, user: UserId, shown: &Credentials) -> Result<(), Refusal> {
+        let Some(tour) = self.tour_to_check_for_bars(queue.showtime()) else { return Ok(()) };
+        self.require_not_barred(queue.showtime(), user)?;
+        let has_barred_holder = |credential: Fingerprint| {
+            let rounds = self.showtimes.range(tour.round_ids());
+            let mut holders =
+                rounds.filter_map(|round| self.identity.claims.get(&key(round.queue_id(), credential))?);
+            holders.any(|holder| self.is_barred(tour, holder))
+        };
+        let shows_barred = shown.address.is_some_and(|it| self.is_inbox_barred(tour, it) || has_barred_holder(it.0))
+            || shown.logins.iter().any(|login| has_barred_holder(login.key.0))
+            || shown.code.is_some_and(has_barred_holder);
+        if shows_barred && !self.queue(queue).has_active_ticket(user) { Err(Refusal::Excluded) } else { Ok(()) }
     }
 
     /// Refuses a user who has not passed the sale's gate under any of their ids, or only with a used-up shared code.

@@ -102,6 +102,7 @@ impl Shard {
                 self.leave_queue(&LeaveQueue { showtime: id, user, ticket }, events).expect("the ticket is waiting");
             }
         }
+        self.extend_bars_to_merged_ids(account, events);
         Ok(Outcome::Done)
     }
 

@@ -12,11 +12,12 @@ mod shared_code;
 use super::Shard;
 use crate::group_state::Events;
 use crate::identity_store::account_store::AccountStore;
+use crate::incremental::{QueryBudget, cost};
 use crate::storage::packed_map::PackedMap;
 use crate::storage::stored_map::StoredMap;
 use crate::{
-    ErasureLevel, GateView, IdentityAnswer, IdentityCommand, IdentityQuery, Outcome, QueryStep, Refusal, ShardAnswer,
-    ShowtimeId, UserId,
+    ErasureLevel, GateView, IdentityAnswer, IdentityCommand, IdentityQuery, Outcome, PEOPLE_PER_QUERY_MAX, QueryStep,
+    Refusal, ShardAnswer, ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -119,6 +120,7 @@ impl Shard {
             IdentityQuery::Account(user) => IdentityAnswer::Account(people.register.account(user, now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(people.register.address(key, now)),
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(people.register.details(user)),
+            IdentityQuery::ConfirmedAddresses(ref accounts) => return self.confirmed_addresses(accounts),
             IdentityQuery::Gate(id) => IdentityAnswer::Gate(self.gate_view(self.queue_of(id))),
             IdentityQuery::UnusedCodes(id, from, count) => self.unused_codes(self.queue_of(id), from, count),
             IdentityQuery::AccessCode(id, code) => {
@@ -134,6 +136,17 @@ impl Shard {
                 IdentityAnswer::Unforgotten(self.showtimes_pending_erasure(organisations))
             }
         }))
+    }
+
+    fn confirmed_addresses(&self, accounts: &[UserId]) -> QueryStep<Self> {
+        let accounts = Vec::from_iter(accounts.iter().copied().take(PEOPLE_PER_QUERY_MAX));
+        let read = |shard: &Self, user, budget: &mut QueryBudget| {
+            budget.spend(cost::READ_COMPRESSED);
+            let account = shard.identity.register.account(user, shard.state.now);
+            Some(account.and_then(|account| account.confirmed().map(str::to_owned)))
+        };
+        let answer = |addresses| ShardAnswer::Identity(IdentityAnswer::ConfirmedAddresses(addresses));
+        self.collect_in_steps(accounts.into_iter(), read, Vec::new(), answer)
     }
 
     /// The newest orders of an address, each with its link generation.

@@ -1,5 +1,5 @@
 //! Personal data erasure and retention: `Erase` and `Forget` remove names, email addresses and shops' data from
-//! orders, pass transfers, waitlists and queues. Seats, amounts and payments are kept for accounting.
+//! orders, pass transfers, waitlists and queues, and a tour's signals and cards. Seats, amounts and payments are kept for accounting.
 
 use super::IdentityState;
 use super::address_index::{address_in, is_address};
@@ -7,7 +7,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
     ERASED_ADDRESS, ErasureLevel, ExactAddress, LeaveWaitlist, OrderChanged, OrderId, OrderNote, OrderState, OrderView,
-    OrganisationId, Outcome, PutContact, Refusal, ShowtimeId, Timestamp, UserId,
+    OrganisationId, Outcome, PutContact, Refusal, ShowtimeId, Timestamp, TourId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -130,7 +130,12 @@ impl Shard {
             self.showtimes.is_of_organisation(id, organisation) && self.contact_given_at(id, user) <= until
         };
         let contacts: Vec<_> = self.contacts_of_address(address).filter(is_meant).take(BATCH_LEN).collect();
-        contacts.iter().for_each(|&(id, user)| self.remove_contact(id, user));
+        for &(id, user) in &contacts {
+            self.remove_contact(id, user);
+            if let Some(tour) = self.tour_of(id) {
+                self.erase_signals_in_tour(tour, user);
+            }
+        }
         contacts.len()
     }
 
@@ -161,6 +166,12 @@ impl Shard {
 
     pub(super) fn forget(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.showtime(id)?;
+        // The first round stands for its tour.
+        let tour = self.tour_of_round(id).filter(|tour| tour.first_round() == id);
+        if tour.is_some_and(|tour| self.has_running_exclusion(tour)) {
+            // The round stays unmarked, so it is revisited.
+            return Ok(Outcome::DeadLettersResolved { count: from, has_more: false });
+        }
 
         let IdentityState { claims, passed, code_marks, released_orders, .. } = &mut self.identity;
         let keys: Vec<_> = claims
@@ -178,7 +189,9 @@ impl Shard {
         }
         // A round has no start, after which its contacts would expire.
         let has_contacts = self.tour_of_round(id).is_some() && self.erase_contacts(id);
-        if keys.len() == BATCH_LEN || has_contacts {
+        self.forget_signals(id);
+        let has_tour_records = tour.is_some_and(|tour| self.forget_cards_and_bars(tour));
+        if keys.len() == BATCH_LEN || has_contacts || has_tour_records {
             return Ok(Outcome::DeadLettersResolved { count: from, has_more: true });
         }
         let counters = if what == ErasureLevel::Entries { &[][..] } else { &self.showtimes[&id].orders };
@@ -211,6 +224,13 @@ impl Shard {
         Ok(Outcome::DeadLettersResolved { count: to as u64, has_more: to < len })
     }
 
+    /// Removes a batch of a tour's cards and of its excluded people, and returns whether any of either are left.
+    fn forget_cards_and_bars(&mut self, tour: TourId) -> bool {
+        let has_cards = self.forget_cards(tour, BATCH_LEN);
+        let has_people = self.forget_exclusions(tour, BATCH_LEN);
+        has_cards || has_people
+    }
+
     fn anonymise_order(&mut self, id: OrderId) {
         self.move_address(id, ERASED_ADDRESS);
         self.names.remove(id.counter());
@@ -227,10 +247,12 @@ impl Shard {
         let &mut OrderView { showtime, user, .. } = self.order_mut(id);
         // This is refused only if the buyer never joined the queue.
         let _ = self.put_contact(&PutContact { showtime, user, contact: None });
-        let rounds = self.tour_of(showtime).into_iter().flat_map(|tour| self.showtimes.range(tour.round_ids()));
-        for round in rounds.map(|round| round.id).collect::<Vec<_>>() {
+        let Some(tour) = self.tour_of(showtime) else { return };
+        for round in Vec::from_iter(self.showtimes.range(tour.round_ids()).map(|round| round.id)) {
             self.remove_contact(round, user);
         }
+        self.remove_card(id);
+        self.erase_signals_in_tour(tour, user);
     }
 
     pub(super) fn showtimes_pending_erasure(

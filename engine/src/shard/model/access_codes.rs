@@ -92,7 +92,7 @@ impl Model {
             entries.retain(|it| self.queue_of(it.showtime) == sale && it.user == user);
             entries.sort_by_key(|it| it.showtime);
             for entry in entries {
-                self.revoke_entry(entry.id, user);
+                self.revoke_entry(entry.id, user, EntryEnding::Revoked);
             }
             let show = &self.shows[&sale];
             match show.last_ticket(user) {

@@ -53,7 +53,10 @@ impl Model {
         if let ModelTicketState::Called(claim_by) = self.show_mut(id).ticket_at_position(place).at
             && (claim_by - now).0 * 2 < turn.0
         {
-            self.restart_call(id, place);
+            match self.shows[&id].is_in_first_call(place) {
+                true => self.restart_call(id, place),
+                false => self.restart_repeat_call(id, place),
+            }
         }
     }
 
@@ -62,12 +65,30 @@ impl Model {
         let Some(ballot) = self.ballots.get(&id) else { return false };
         let show = &self.shows[&id];
         let call = show.calls.iter().find(|call| call.from == from).unwrap();
-        let state = |place: &u64| &show.tickets[show.queue_order[*place as usize - 1] as usize - 1].at;
-        let waits = ballot.unsent.range(from..=call.to).any(|it| matches!(state(it), ModelTicketState::Called(_)));
+        let waits = ballot.unsent.range(from..=call.to).any(|&place| show.is_in_first_call(place));
         if waits {
             self.restart_call(id, from);
         }
         waits
+    }
+
+    /// Like [`Self::awaits_invitation`], for a winner who got their turn back.
+    pub(super) fn repeat_call_awaits_invitation(&mut self, id: ShowtimeId, number: u64) -> bool {
+        let Some(ballot) = self.ballots.get(&id) else { return false };
+        let place = self.shows[&id].position_of(number).unwrap();
+        let waits = ballot.unsent.contains(&place);
+        if waits {
+            self.restart_repeat_call(id, place);
+        }
+        waits
+    }
+
+    fn restart_repeat_call(&mut self, id: ShowtimeId, place: u64) {
+        let claim_by = self.now + self.ballots[&id].turn;
+        let show = self.show_mut(id);
+        show.repeat_calls.insert(show.queue_order[place as usize - 1], claim_by);
+        show.sync_claim_deadlines();
+        self.emit_for(id, Event::ClaimsExtended { from: place, to: place, claim_by });
     }
 
     fn restart_call(&mut self, id: ShowtimeId, place: u64) {
@@ -138,8 +159,12 @@ impl Model {
 
     pub(super) fn withdraw_entries(&mut self, account: UserId) -> Outcome {
         let users = self.with_merged_guests(account);
+        for round in Vec::from_iter(self.review.expiries.keys().copied()) {
+            self.blank_signals(round, account);
+        }
         for id in self.ballots.keys().copied().collect::<Vec<_>>() {
-            if users.iter().all(|user| !self.identity.passed.contains_key(&(id, user.0))) {
+            let has_entered = users.iter().any(|user| self.identity.passed.contains_key(&(id, user.0)));
+            if !has_entered || self.is_barred_from(id, account) {
                 continue;
             }
             for &user in &users {

@@ -309,6 +309,7 @@ impl Model {
             show.ticket_of(number, args.user)?;
         }
         let mut places = selected_places(show, &args.choice)?;
+        self.require_not_barred(id, args.user)?;
         let ticket = self.require_admitted(id, queue, args.user, args.ticket, args.channel.is_some())?;
         let sale = &show.sale;
         if !show.has_queue() && args.channel.is_none() && !self.is_eligible(id, args.user) {
@@ -355,6 +356,9 @@ impl Model {
         let hold = self.create_hold(id, args.user, ticket, places);
         self.holds.get_mut(&hold).unwrap().channel = args.channel.clone();
         self.hold_rounds.extend(ticket.filter(|_| queue != id).map(|_| (hold, queue)));
+        if let Some(number) = ticket {
+            self.show_mut(queue).tickets[number.0 as usize - 1].has_held = true;
+        }
         Ok(Outcome::Held { hold: Box::new(self.hold_view(hold)) })
     }
 

@@ -47,23 +47,14 @@ fn limit_refusal(what: &str) -> Refusal {
 }
 
 impl ModelShowtime {
-    /// The number and state of a user's latest queue ticket.
-    pub(super) fn last_ticket(&self, user: UserId) -> Option<(u64, &ModelTicketState)> {
-        let index = self.tickets.iter().rposition(|ticket| ticket.user == user)?;
-        Some((index as u64 + 1, &self.tickets[index].at))
+    /// The number and state of the queue ticket that a user last got, or got back.
+    pub(crate) fn last_ticket(&self, user: UserId) -> Option<(u64, &ModelTicketState)> {
+        let number = self.preferred.get(&user).copied().or_else(|| self.newest_ticket(user))?;
+        Some((number, &self.tickets[number as usize - 1].at))
     }
 
     pub(super) fn has_queue_position(&self, user: UserId) -> bool {
-        matches!(
-            self.last_ticket(user),
-            Some((
-                _,
-                ModelTicketState::InLine
-                    | ModelTicketState::Requeued
-                    | ModelTicketState::Called(_)
-                    | ModelTicketState::Shopping(_)
-            ))
-        )
+        self.last_ticket(user).is_some_and(|(number, _)| self.tickets[number as usize - 1].is_live())
     }
 }
 
@@ -178,6 +169,10 @@ impl Model {
 
     fn qualify(&mut self, id: ShowtimeId, user: UserId, shown: &Credentials, joins: bool) -> Result<Outcome, Refusal> {
         let show = self.show(id)?;
+        self.require_not_barred(id, user)?;
+        if !show.has_queue_position(user) && self.are_credentials_barred(id, shown) {
+            return Err(Refusal::Excluded);
+        }
         let GateView { gate, version, .. } = self.gate(id);
         let is_asked = !(self.is_eligible(id, user) || joins && show.has_queue_position(user));
         let (claim, is_enough) = match &gate.admits {
@@ -229,7 +224,7 @@ impl Model {
         Ok(outcome)
     }
 
-    fn owning_account(&self, user: UserId) -> UserId {
+    pub(crate) fn owning_account(&self, user: UserId) -> UserId {
         self.identity.merged_guests.iter().find(|(former, _)| *former == user).map_or(user, |(_, heir)| *heir)
     }
 
@@ -239,7 +234,7 @@ impl Model {
         [user].into_iter().chain(formers).collect()
     }
 
-    pub(super) fn linked_users(&self, user: UserId) -> Vec<UserId> {
+    pub(crate) fn linked_users(&self, user: UserId) -> Vec<UserId> {
         self.with_merged_guests(self.owning_account(user))
     }
 
@@ -284,10 +279,10 @@ impl Model {
             self.identity.merged_guests.retain(|(_, other)| *other != former);
             self.identity.merged_guests.extend(coming.into_iter().map(|user| (user, heir)));
         }
+        if self.owning_account(former) != heir {
+            return Ok(Outcome::Done);
+        }
         for &id in showtimes {
-            if self.owning_account(former) != heir {
-                continue;
-            }
             let Some(show) = self.shows.get(&id).cloned() else { continue };
             for user in
                 self.users_by_relevance(id, heir).into_iter().filter(|user| show.has_queue_position(*user)).skip(1)
@@ -297,6 +292,7 @@ impl Model {
                 }
             }
         }
+        self.apply_bars_after_merge(heir);
         Ok(Outcome::Done)
     }
 
@@ -364,6 +360,7 @@ impl Model {
         self.names.remove(&order);
         self.shop_data.remove(&order);
         self.identity.consents.remove(&order);
+        self.review.cards.remove(&order);
         self.counter.reasons.remove(&order);
         if self.has_unused_billing_address(order) {
             self.receipts.invoices.remove(&order);
@@ -377,6 +374,13 @@ impl Model {
         self.show_mut(showtime).notifications.contacts.remove(&user);
         for round in self.tour_of(showtime).map(|tour| self.rounds(tour)).unwrap_or_default() {
             self.show_mut(round).notifications.contacts.remove(&user);
+        }
+        self.blank_signals_in_tour_of(showtime, user);
+    }
+
+    fn blank_signals_in_tour_of(&mut self, id: ShowtimeId, user: UserId) {
+        for round in self.tour_of(id).map(|tour| self.rounds(tour)).unwrap_or_default() {
+            self.blank_signals(round, user);
         }
     }
 
@@ -409,20 +413,29 @@ impl Model {
         let mut contacts = 0;
         for id in theirs {
             let notifications = &mut self.show_mut(id).notifications;
-            let all = &mut notifications.contacts;
             let times = &notifications.contact_times;
-            let before = all.len();
-            all.retain(|user, contact| {
-                contact.email.as_deref().map(ExactAddress::of) != Some(address)
-                    || times.get(user).is_some_and(|at| *at > until)
+            let erased = notifications.contacts.extract_if(.., |user, contact| {
+                contact.email.as_deref().map(ExactAddress::of) == Some(address)
+                    && times.get(user).is_none_or(|at| *at <= until)
             });
-            contacts += before - all.len();
+            for user in Vec::from_iter(erased.map(|(user, _)| user)) {
+                self.blank_signals_in_tour_of(id, user);
+                contacts += 1;
+            }
         }
         Outcome::DeadLettersResolved { count: (found.len() + contacts) as u64 + recipients + entries, has_more }
     }
 
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.show(id)?;
+        // A tour's cards and exclusions go with its first round.
+        let tour = self.tour_of(id).filter(|tour| tour.first_round() == id);
+        if tour.is_some_and(|tour| self.has_running_exclusion(tour)) {
+            return Ok(Outcome::DeadLettersResolved { count: from, has_more: false });
+        }
+        self.delete_signals(id);
+        let has_cards = tour.is_some_and(|tour| self.delete_cards(tour, BATCH_LEN_MAX));
+        let has_excluded = tour.is_some_and(|tour| self.forget_exclusions(tour, BATCH_LEN_MAX));
         let ModelIdentity { claims, passed, codes, .. } = &mut self.identity;
         let marked: std::collections::BTreeSet<_> =
             codes.with_shared.union(&codes.revoked).chain(codes.with_released.keys()).collect();
@@ -437,7 +450,7 @@ impl Model {
         let erased = if id.is_round() { self.bounds.ended_per_step } else { 0 };
         let contacts = &mut self.show_mut(id).notifications.contacts;
         *contacts = std::mem::take(contacts).into_iter().skip(erased).collect();
-        if keys.len() == BATCH_LEN_MAX || id.is_round() && !contacts.is_empty() {
+        if keys.len() == BATCH_LEN_MAX || id.is_round() && !contacts.is_empty() || has_cards || has_excluded {
             return Ok(Outcome::DeadLettersResolved { count: from, has_more: true });
         }
         let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > ErasureLevel::Entries;
@@ -477,6 +490,10 @@ impl Model {
             IdentityQuery::Account(user) => IdentityAnswer::Account(register.account(user, self.now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(register.address(key, self.now)),
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(register.details(user)),
+            IdentityQuery::ConfirmedAddresses(ref accounts) => {
+                let address = |&user: &UserId| register.account(user, self.now)?.confirmed().map(str::to_owned);
+                IdentityAnswer::ConfirmedAddresses(accounts.iter().take(1_000).map(address).collect())
+            }
             IdentityQuery::Gate(id) => {
                 let id = self.queue_of(id);
                 let GateView { codes, codes_used, .. } = self.gate(self.code_owner(id));
@@ -541,7 +558,7 @@ impl Model {
     }
 }
 
-fn has_address(order: &OrderView, address: ExactAddress) -> bool {
+pub(super) fn has_address(order: &OrderView, address: ExactAddress) -> bool {
     let hashes = [ExactAddress::of(&order.email), ExactAddress::of_spelling(&order.email)];
     order.email != ERASED_ADDRESS && hashes.contains(&address)
 }

@@ -6,8 +6,8 @@
 //! [`waitlist_offers`],
 //! [`passes`], [`visits`], [`jobs`], [`pricing`], [`options`], [`corrections`],
 //! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`], [`tours`],
-//! [`ballots`], [`supply`], [`pass_terms`], [`settings`] and
-//! [`identity`]. [`views`] answers queries.
+//! [`ballots`], [`supply`], [`pass_terms`], [`settings`], [`review`], [`exclusions`], [`bars`], [`support`] and
+//! [`identity`]. [`views`] and [`participants`] answer queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -16,10 +16,12 @@ mod access_codes;
 mod accounting;
 mod amend;
 mod ballots;
+mod bars;
 mod buyer_limits;
 mod corrections;
 mod counter;
 mod ended_days;
+mod exclusions;
 mod group;
 mod holds;
 mod identity;
@@ -28,6 +30,7 @@ mod layout;
 mod money;
 mod notifications;
 mod options;
+mod participants;
 mod pass_terms;
 mod passes;
 mod presence;
@@ -37,6 +40,7 @@ mod receipts;
 mod refunds;
 mod relays;
 mod reversals;
+mod review;
 mod rooms;
 mod rounds;
 mod sale;
@@ -44,6 +48,7 @@ mod settings;
 mod shop_data;
 mod show;
 mod supply;
+mod support;
 mod tours;
 mod transactions;
 mod validation;
@@ -174,6 +179,8 @@ pub struct Model {
     books: accounting::ModelAccounts,
     pub(crate) tours: BTreeMap<TourId, tours::ModelTour>,
     pub(crate) ballots: BTreeMap<ShowtimeId, ballots::ModelBallot>,
+    pub(crate) review: review::ModelReview,
+    exclusions: BTreeMap<(TourId, ExclusionNumber), exclusions::ModelExclusion>,
     pass_terms: BTreeMap<ShowtimeId, pass_terms::ModelPassTerms>,
     /// The round of every hold that was made with a tour's queue ticket.
     hold_rounds: BTreeMap<HoldId, ShowtimeId>,
@@ -208,6 +215,8 @@ enum ModelTimer {
     WaitlistNotice(ShowtimeId),
     CodeRelease(ShowtimeId),
     EndedEntry(OfferId),
+    Exclusion(TourId, ExclusionNumber),
+    SignalExpiry(ShowtimeId),
 }
 
 /// Counts seats and standing places.
@@ -280,6 +289,8 @@ impl Model {
             books: accounting::ModelAccounts::default(),
             tours: BTreeMap::new(),
             ballots: BTreeMap::new(),
+            review: review::ModelReview::default(),
+            exclusions: BTreeMap::new(),
             pass_terms: BTreeMap::new(),
             hold_rounds: BTreeMap::new(),
             waitlist_notices: BTreeMap::new(),
@@ -389,6 +400,10 @@ impl Model {
         dues.extend(
             self.receipts.invoices.iter().map(|(&id, it)| (it.at + INVOICE_RETENTION, ModelTimer::Invoice(id))),
         );
+        for (&(tour, number), exclusion) in &self.exclusions {
+            dues.extend(exclusion.step_at.map(|at| (at, ModelTimer::Exclusion(tour, number))));
+        }
+        dues.extend(self.review.expiries.iter().map(|(&id, &at)| (at, ModelTimer::SignalExpiry(id))));
         dues
     }
 
@@ -427,6 +442,7 @@ impl Model {
                 ModelTimer::CodeRelease(id) => self.release_codes(id),
                 ModelTimer::Claims(id, from) if self.awaits_invitation(id, from) => {}
                 ModelTimer::Claims(id, from) => self.expire_claims(id, from),
+                ModelTimer::ClaimAgain(id, number) if self.repeat_call_awaits_invitation(id, number) => {}
                 ModelTimer::ClaimAgain(id, number) => self.expire_repeat_call(id, number),
                 ModelTimer::Admission(id) if self.shows[&id].state == QueueState::Closed => self.end_waiting(id),
                 ModelTimer::Admission(id) => self.admit(id),
@@ -440,6 +456,8 @@ impl Model {
                 ModelTimer::WaitlistNotice(id) => self.inform_waitlist(id),
                 ModelTimer::Post(id) => self.notify_batch(id),
                 ModelTimer::TransferReminder(id) => self.remind_of_transfer(id),
+                ModelTimer::Exclusion(tour, number) => self.run_exclusion_step(tour, number),
+                ModelTimer::SignalExpiry(id) => self.delete_signals(id),
                 ModelTimer::Resumption(id) => {
                     let now = self.now;
                     self.show_mut(id).deadlines_paused_at = None;
@@ -476,6 +494,7 @@ impl Model {
             Self::execute_jobs,
             Self::execute_tours,
             Self::execute_settings,
+            Self::execute_review,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

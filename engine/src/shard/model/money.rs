@@ -6,6 +6,8 @@ use super::validation::{bounds, check_address, check_buyer};
 use super::{Model, count_places};
 use crate::*;
 
+const BUYER_EXCLUDED: &str = "the buyer is excluded from the sale";
+
 /// Whether any money is due for refund.
 pub(super) fn has_refund_due(order: &OrderView) -> bool {
     order.refund_due.amount > 0 || order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount)
@@ -165,6 +167,9 @@ impl Model {
     pub(super) fn check_order(&self, args: &PlaceOrder) -> Result<ModelHold, Refusal> {
         check_address(&args.email)?;
         let hold = self.hold_of(args.hold, args.user)?;
+        if self.is_addressee_barred(hold.showtime, args.user, &args.email) {
+            return Err(Refusal::Excluded);
+        }
         self.require_not_cancelled(hold.showtime)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
@@ -368,6 +373,15 @@ impl Model {
     }
 
     pub(super) fn pay(&mut self, args: &RecordPayment, adds_up: bool) -> Result<Outcome, Refusal> {
+        self.pay_with(args, adds_up, None)
+    }
+
+    pub(super) fn pay_with(
+        &mut self,
+        args: &RecordPayment,
+        adds_up: bool,
+        card: Option<CardHash>,
+    ) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 0)?;
         let index = self.order_index(args.order)?;
         let order = self.orders[index].clone();
@@ -431,9 +445,13 @@ impl Model {
         let is_allowed = is_allowed && has_access_code && is_in_supply;
         let has_ended = self.require_not_withheld(showtime, &order.places).is_err();
         let is_too_late = self.level >= 7 && has_ended && !self.has_used_pass(&order);
-        let expires = is_too_late && is_right && order.state == OrderState::PendingPayment;
+        let is_barred = self.is_payer_barred(&order, card)
+            || is_lost && self.is_addressee_barred(showtime, order.user, &order.email);
+        let cancels = is_barred && order.state == OrderState::PendingPayment;
+        let expires = is_too_late && is_right && order.state == OrderState::PendingPayment && !cancels;
         let rebooks = is_lost && is_free && fits_quotas && has_code && is_allowed && !is_canceled && !is_closed;
-        let completes = is_right && !is_too_late && (order.state == OrderState::PendingPayment || rebooks);
+        let completes =
+            is_right && !is_too_late && !is_barred && (order.state == OrderState::PendingPayment || rebooks);
         if is_nothing && !completes {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
@@ -443,6 +461,9 @@ impl Model {
         let amount = args.amount;
         if expires && outcome == PaymentOutcome::Succeeded {
             self.expire_order(args.order);
+        }
+        if cancels && outcome == PaymentOutcome::Succeeded {
+            self.cancel(&CancelOrder { order: args.order, user: order.user }).unwrap();
         }
         self.end_payment(args.order, payment);
         self.apply_outcome(args.order, (payment, false), outcome, amount);
@@ -465,6 +486,7 @@ impl Model {
         self.emit_for(showtime, Event::PaymentSucceeded { order: args.order, payment, amount });
         if completes {
             self.complete(index);
+            card.into_iter().for_each(|card| self.store_card(&order, card));
             let surplus = Money { amount: (amount.amount - order.total.amount).max(0), ..amount };
             if let amount @ Money { amount: 1.., .. } = self.offset_shortfall(index, surplus) {
                 let reason = "the amount is more than that of the order".into();
@@ -479,11 +501,13 @@ impl Model {
                 stored.state = state_without_seats(stored, stored.state);
             }
             let reason = match () {
+                _ if cancels => BUYER_EXCLUDED,
                 _ if !is_right => "the amount is not that of the order",
                 _ if expires => "the entry day has ended",
                 _ if !is_lost => "the order was paid already",
                 _ if is_refunded => "the order was refunded",
                 _ if is_off => "the show is cancelled",
+                _ if is_barred => BUYER_EXCLUDED,
                 _ if is_canceled => "the order was cancelled",
                 _ if is_closed => "the sale has closed",
                 _ if is_too_late => "the entry day has ended",
@@ -495,7 +519,7 @@ impl Model {
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };
-            let amount = if adds_up && (expires || order.state != OrderState::PendingPayment) {
+            let amount = if adds_up && (expires || cancels || order.state != OrderState::PendingPayment) {
                 self.offset_shortfall(index, amount)
             } else {
                 amount

@@ -132,8 +132,17 @@ impl Model {
         self.live_line_ids(order).into_iter().any(|line_id| self.is_used(order.order, line_id))
     }
 
-    fn is_used(&self, order: OrderId, line_id: LineId) -> bool {
+    pub(crate) fn is_used(&self, order: OrderId, line_id: LineId) -> bool {
         self.visits(order, line_id).iter().any(|it| it.generation == self.generation(order, line_id))
+    }
+
+    /// Whether a scanner has admitted somebody with a code of this line that was not valid.
+    pub(super) fn has_conflict(&self, order: &OrderView, line_id: LineId) -> bool {
+        let is_its_conflict = |(at, it): &(ShowtimeId, ScanConflict)| {
+            (*at, it.order, it.line_id) == (order.showtime, order.order, line_id)
+        };
+        self.passes.conflicts.iter().any(is_its_conflict)
+            || self.visits(order.order, line_id).iter().any(|it| it.is_conflict)
     }
 
     /// A line, if the order has it.
@@ -189,12 +198,8 @@ impl Model {
         };
         let terms = self.passes.return_terms.get(&order.showtime);
         let has_begun = show.notifications.start.as_ref().is_some_and(|it| it.starts_at <= self.now);
-        let is_its_conflict =
-            |(at, it): &(ShowtimeId, ScanConflict)| (*at, it.order, it.line_id) == (order.showtime, id, line_id);
         line.return_refusal = self.why_not_given_away(order, &line, PassHolder::Buyer).or(match terms {
-            _ if self.passes.conflicts.iter().any(is_its_conflict) || visits.iter().any(|it| it.is_conflict) => {
-                Some(PassRefusal::Used)
-            }
+            _ if self.has_conflict(order, line_id) => Some(PassRefusal::Used),
             None => Some(PassRefusal::ReturnsNotAllowed),
             Some(terms) if terms.until <= self.now || has_begun => Some(PassRefusal::ReturnsClosed),
             Some(terms) if terms.only_with_waitlist && !self.is_wanted(order.showtime, category) => {
@@ -368,7 +373,8 @@ impl Model {
         let line = self.line(order, args.line_id).ok_or(PassRefusal::NotFound)?;
         let too_many =
             (self.transfers_of(args.order, args.line_id).len() == 10).then_some(PassRefusal::TooManyTransfers);
-        let forbidden = (!self.allows_transfers(order.showtime)).then_some(PassRefusal::TransfersNotAllowed);
+        let is_allowed = self.allows_transfers(order.showtime) && !self.is_barred_from(order.showtime, order.user);
+        let forbidden = (!is_allowed).then_some(PassRefusal::TransfersNotAllowed);
         if let Some(refusal) = self.why_not_given_away(order, &line, args.from).or(forbidden).or(too_many) {
             return Err(refusal.into());
         }
@@ -397,6 +403,9 @@ impl Model {
             PassTransferState::Accepted => return Err(PassRefusal::TransferAccepted.into()),
             PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
             PassTransferState::Pending if sender.is_none() && is_invalid => return Err(PassRefusal::NotValid.into()),
+            PassTransferState::Pending if sender.is_none() && self.is_barred_from(order.showtime, order.user) => {
+                return Err(PassRefusal::TransfersNotAllowed.into());
+            }
             PassTransferState::Pending => {
                 transfer.state = state;
                 transfer.changed_at = self.now;
@@ -439,7 +448,7 @@ impl Model {
         Ok(outcome)
     }
 
-    fn refund_lines(
+    pub(super) fn refund_lines(
         &mut self,
         order: &OrderView,
         line_ids: &BTreeSet<LineId>,

@@ -23,19 +23,14 @@ impl Model {
         let id = args.showtime;
         let now = self.now;
         let show = self.show(id)?;
+        self.require_not_barred(id, args.user)?;
         match show.sale.method {
             Method::Passthrough => return Err(Refusal::NoLine),
             Method::Reject => return Err(Refusal::SaleRejects),
             Method::Draw | Method::Fifo => {}
         }
-        let before = show.tickets.iter().rposition(|ticket| ticket.user == args.user);
-        let is_over = |index: usize| {
-            matches!(
-                show.tickets[index].at,
-                ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired
-            )
-        };
-        let comes_again = before.is_some_and(is_over) && !self.is_drawn_ballot(id);
+        let before = show.last_ticket(args.user).map(|(number, _)| number as usize - 1);
+        let comes_again = before.is_some_and(|index| !show.tickets[index].is_live()) && !self.is_drawn_ballot(id);
         let kept = before.filter(|index| show.tickets[*index].at == ModelTicketState::Missed);
         if let Some(index) = before
             && !comes_again
@@ -67,6 +62,7 @@ impl Model {
         if comes_again {
             self.check_buyer_limit(id, args.user, 1, 0)?;
         }
+        let earlier = if self.records_place_history(id) { show.newest_ticket(args.user) } else { None };
         let show = self.show_mut(id);
         let is_by_lot = kept.is_none() && show.gets_random_position();
         if show.count_in_state(ModelTicketState::InLine) + show.count_in_state(ModelTicketState::Requeued) == 0 {
@@ -78,7 +74,8 @@ impl Model {
                 index as u64 + 1
             }
             None => {
-                show.tickets.push(ModelTicket::new(args.user));
+                show.tickets.push(ModelTicket { earlier, ..ModelTicket::new(args.user) });
+                show.preferred.remove(&args.user);
                 show.early_joiners += u64::from(is_by_lot);
                 let number = show.tickets.len() as u64;
                 if show.state != QueueState::Prequeue || show.bundle.is_some() {
@@ -105,6 +102,10 @@ impl Model {
         Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(id, number)), joined: kept.is_none() })
     }
 
+    fn records_place_history(&self, id: ShowtimeId) -> bool {
+        id.is_round() && Rules::at(self.level).records_place_history
+    }
+
     pub(super) fn leave(&mut self, args: &LeaveQueue) -> Result<Outcome, Refusal> {
         let show = self.show(args.showtime)?;
         let index = show.ticket_of(args.ticket, args.user)?;
@@ -119,7 +120,7 @@ impl Model {
             | ModelTicketState::Shopping(_) => {}
         }
         let show = self.show_mut(args.showtime);
-        show.tickets[index].set_state(ModelTicketState::Left);
+        show.tickets[index].leave();
         show.repeat_calls.remove(&args.ticket.0);
         let is_entrant = match show.sale.method {
             Method::Draw => !show.awaits_beacon || args.ticket.0 <= show.entrants,
@@ -173,7 +174,9 @@ impl Model {
     /// Calls as many queue positions as the rate credit and capacity allow.
     pub(super) fn admit(&mut self, id: ShowtimeId) {
         let now = self.now;
-        let look_ups = self.bounds.look_ups_per_step;
+        let is_short = Rules::at(self.level).shortens_placing_steps;
+        let look_ups = if is_short { self.bounds.look_ups_per_short_step } else { self.bounds.look_ups_per_step };
+        let reached_at = self.records_place_history(id).then_some(now);
         let ballot_turn = self.ballots.get(&id).map(|ballot| ballot.turn);
         let show = self.show_mut(id);
         if show.admission_at().is_none_or(|at| at > now) {
@@ -211,12 +214,14 @@ impl Model {
         }
         let new = called.last().map(|&to| (show.cursor + 1, to));
         if let Some((from, to)) = new {
+            (from..=to).for_each(|place| show.ticket_at_position(place).reached_at = reached_at);
             show.cursor = to;
             show.steps_made += 1;
             show.calls.push(Call { from, to, claim_by });
         }
+        let recalled = Vec::from_iter(again.iter().map(|&number| show.position_of(number).unwrap()));
         if let Some(ballot) = self.ballots.get_mut(&id) {
-            ballot.unsent.extend(called);
+            ballot.unsent.extend(recalled.into_iter().chain(called));
         }
         if !again.is_empty() {
             let tickets = again.into_iter().map(TicketNumber).collect();
@@ -231,9 +236,14 @@ impl Model {
     pub(super) fn expire_repeat_call(&mut self, id: ShowtimeId, number: u64) {
         let show = self.show_mut(id);
         show.repeat_calls.remove(&number);
-        show.tickets[number as usize - 1].set_state(ModelTicketState::Missed);
-        show.missed += 1;
         let place = show.queue_order.iter().position(|other| *other == number).unwrap() as u64 + 1;
+        // A restored place cannot count as missed while its first call lasts.
+        if show.calls.iter().any(|call| (call.from..=call.to).contains(&place)) {
+            show.tickets[number as usize - 1].leave();
+        } else {
+            show.tickets[number as usize - 1].set_state(ModelTicketState::Missed);
+            show.missed += 1;
+        }
         self.emit_for(id, Event::ClaimsMissed { from: place, to: place, count: 1 });
     }
 
@@ -244,9 +254,8 @@ impl Model {
         let to = show.calls.remove(index).to;
         let mut count = 0;
         for place in from..=to {
-            let ticket = show.ticket_at_position(place);
-            if matches!(ticket.at, ModelTicketState::Called(_)) {
-                ticket.set_state(ModelTicketState::Missed);
+            if show.is_in_first_call(place) {
+                show.ticket_at_position(place).set_state(ModelTicketState::Missed);
                 count += 1;
             }
         }

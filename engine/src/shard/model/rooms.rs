@@ -79,6 +79,7 @@ impl Model {
         self.payment_history.remove(&order);
         self.reminders.remove(&order);
         self.shop_data.remove(&order);
+        self.review.cards.remove(&order);
         self.passes.transfers.remove(&order);
         self.counter.entries.retain(|entry| entry.order != order);
     }

@@ -402,6 +402,7 @@ impl Model {
     fn open(&mut self, id: ShowtimeId) {
         let now = self.now;
         self.supersede_calling_round(id);
+        self.restart_signal_retention(id);
         let has_lots = self.shows[&id].early_draw_at().is_some();
         if self.shows[&id].sale.method == Method::Draw || has_lots {
             self.draw_positions(id);

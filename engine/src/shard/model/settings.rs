@@ -171,6 +171,7 @@ impl Model {
             tour_seats_max: stored.limit.seats_max,
             tour_counts_addresses: stored.limit.counts_addresses,
             cap: self.cap_of(id),
+            tour_has_review: self.review.tours.contains(&tour),
         })
     }
 

@@ -37,16 +37,54 @@ pub(crate) struct ModelTicket {
     pub(crate) is_holding: bool,
     /// The total extension of the session, in milliseconds.
     pub(super) extended: u64,
+    /// The state in which the ticket was last given up or ended by staff.
+    pub(super) left_from: ModelTicketState,
+    /// Whether the ticket ever had a hold.
+    pub(super) has_held: bool,
+    /// When the queue reached its position, if its round records that.
+    pub(super) reached_at: Option<Timestamp>,
+    /// The number of its owner's previous ticket, if its round records that.
+    pub(super) earlier: Option<u64>,
+    pub(crate) restored_turns: Vec<RestoredTurn>,
+    pub(super) signals: Signals,
 }
 
 impl ModelTicket {
     pub(super) fn new(user: UserId) -> Self {
-        let at = ModelTicketState::InLine;
-        let step = 0;
-        Self { user, at, has_bought: false, step, last_active_at: None, is_idle: false, is_holding: false, extended: 0 }
+        Self {
+            user,
+            at: ModelTicketState::InLine,
+            has_bought: false,
+            step: 0,
+            last_active_at: None,
+            is_idle: false,
+            is_holding: false,
+            extended: 0,
+            left_from: ModelTicketState::InLine,
+            has_held: false,
+            reached_at: None,
+            earlier: None,
+            restored_turns: Vec::new(),
+            signals: Signals::default(),
+        }
     }
 
-    pub(super) fn is_admitted(&self) -> bool {
+    /// Whether the ticket waits or has its turn.
+    pub(crate) fn is_live(&self) -> bool {
+        self.is_admitted() || matches!(self.at, ModelTicketState::InLine | ModelTicketState::Requeued)
+    }
+
+    pub(super) fn has_left_before_call(&self) -> bool {
+        self.at == ModelTicketState::Left
+            && matches!(self.left_from, ModelTicketState::InLine | ModelTicketState::Requeued)
+    }
+
+    pub(super) fn leave(&mut self) {
+        self.left_from = self.at.clone();
+        self.set_state(ModelTicketState::Left);
+    }
+
+    pub(crate) fn is_admitted(&self) -> bool {
         matches!(self.at, ModelTicketState::Called(_) | ModelTicketState::Shopping(_))
     }
 
@@ -99,6 +137,8 @@ pub(crate) struct ModelShowtime {
     /// Ticket numbers by queue position, once positions are assigned.
     pub(crate) queue_order: Vec<u64>,
     pub(crate) tickets: Vec<ModelTicket>,
+    /// The ticket that each owner got back since they last got a new one.
+    pub(super) preferred: BTreeMap<UserId, u64>,
     pub(super) cursor: u64,
     /// Entrants who left before the draw and whose positions have not been computed yet.
     pub(super) unplaced: BTreeSet<u64>,
@@ -184,6 +224,7 @@ impl ModelShowtime {
             entrants: 0,
             queue_order: Vec::new(),
             tickets: Vec::new(),
+            preferred: BTreeMap::new(),
             cursor: 0,
             unplaced: BTreeSet::new(),
             calls: Vec::new(),
@@ -434,6 +475,13 @@ impl ModelShowtime {
         &mut self.tickets[number as usize - 1]
     }
 
+    /// Whether the ticket at this position is called, and was not called again.
+    pub(super) fn is_in_first_call(&self, place: u64) -> bool {
+        let number = self.queue_order[place as usize - 1];
+        matches!(self.tickets[number as usize - 1].at, ModelTicketState::Called(_))
+            && !self.repeat_calls.contains_key(&number)
+    }
+
     /// The time of the next step, which admits buyers or computes the positions of those who left before the draw.
     pub(super) fn step_at(&self) -> Option<Timestamp> {
         let is_drawn = self.bundle.is_some() && matches!(self.state, QueueState::Open | QueueState::Paused);
@@ -455,10 +503,14 @@ impl ModelShowtime {
     }
 
     /// A ticket's queue position, once positions are assigned.
-    pub(super) fn position_of(&self, number: u64) -> Option<u64> {
+    pub(crate) fn position_of(&self, number: u64) -> Option<u64> {
         // A queue that closed without ever opening is in join order, unless it needed a draw: then it has no positions.
         let place = self.queue_order.iter().position(|other| *other == number).map_or(number, |index| index as u64 + 1);
         (self.bundle.is_some() || !self.is_before_opening() && self.sale.method != Method::Draw).then_some(place)
+    }
+
+    pub(super) fn newest_ticket(&self, user: UserId) -> Option<u64> {
+        self.tickets.iter().rposition(|ticket| ticket.user == user).map(|index| index as u64 + 1)
     }
 
     pub(super) fn ticket_of(&self, ticket: TicketNumber, user: UserId) -> Result<usize, Refusal> {

@@ -164,7 +164,9 @@ impl Model {
         let live = self.shows[&round].tickets.iter().zip(1..).filter(|(ticket, _)| ticket.is_admitted());
         let places =
             |number| purchases.iter().filter(|it| it.ticket == Some(TicketNumber(number))).map(|it| it.places).sum();
-        live.map(|(_, number)| places(number)).collect()
+        // The earlier purchases of a restored turn count from its claim.
+        live.map(|(ticket, number)| if matches!(ticket.at, ModelTicketState::Called(_)) { 0 } else { places(number) })
+            .collect()
     }
 
     fn promised_by(&self, round: ShowtimeId) -> u64 {

@@ -122,6 +122,12 @@ impl Model {
                 }
                 return Ok(Some(Outcome::Done));
             }
+            &TourChange::SetReview(is_on) => self.set_review(tour, is_on)?,
+            TourChange::Exclude(new) => return self.exclude(tour, new).map(Some),
+            &TourChange::UndoExclusion(number) => return self.undo_exclusion(tour, number).map(Some),
+            &TourChange::Readmit(number, user) => return self.readmit(tour, number, user).map(Some),
+            &TourChange::BarAddress(user, address) => return self.bar_address(tour, user, address).map(Some),
+            &TourChange::RestoreTurn(ticket) => return self.restore_turn(tour, ticket).map(Some),
             TourChange::RemoveRound(round) => self.remove_round(tour, round.showtime())?,
             TourChange::RenameRound(round, name) => {
                 crate::protocol::tours::check_round_name(name)?;
@@ -131,6 +137,10 @@ impl Model {
         }
         self.emit_for(self.current_round(tour), Event::SaleUpdated);
         Ok(Some(Outcome::Done))
+    }
+
+    pub(super) fn require_tour(&self, tour: TourId) -> Result<(), Refusal> {
+        if self.tours.contains_key(&tour) { Ok(()) } else { Err(Refusal::NoSuchShowtime) }
     }
 
     fn check_round_capacity(&self, count: usize, more: usize) -> Result<(), Refusal> {

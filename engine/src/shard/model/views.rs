@@ -53,6 +53,11 @@ impl Model {
         }
     }
 
+    /// The view of the ticket that counts for a user.
+    pub(crate) fn current_ticket_view(&self, id: ShowtimeId, user: UserId) -> Option<TicketView> {
+        self.shows[&id].last_ticket(user).map(|(number, _)| self.ticket_view(id, number))
+    }
+
     pub(crate) fn ticket_views(&self, id: ShowtimeId) -> Vec<TicketView> {
         (1..=self.shows[&id].tickets.len() as u64).map(|number| self.ticket_view(id, number)).collect()
     }
@@ -239,7 +244,7 @@ impl Model {
     /// A buyer's holdings in all showtimes. Tests never have enough orders for the answer to be truncated.
     pub(crate) fn holdings(&self, user: UserId) -> BuyerHoldings {
         let is_there = |id: ShowtimeId, user: UserId| {
-            let ticket = self.ticket_views(id).into_iter().rfind(|ticket| ticket.user == user);
+            let ticket = self.current_ticket_view(id, user);
             let is_over = |state| matches!(state, TicketState::Done | TicketState::Left | TicketState::Expired);
             ticket.is_some_and(|ticket| !is_over(ticket.state)) || !self.buyer_view(id, user).holds.is_empty()
         };

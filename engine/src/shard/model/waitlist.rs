@@ -99,9 +99,9 @@ impl Model {
         entry
     }
 
-    pub(super) fn revoke_entry(&mut self, entry: OfferId, user: UserId) {
+    pub(super) fn revoke_entry(&mut self, entry: OfferId, user: UserId, ending: EntryEnding) {
         self.leave_waitlist(&LeaveWaitlist { entry, user }).unwrap();
-        self.waitlists.ended.entry(entry).and_modify(|it| it.view.ending = EntryEnding::Revoked);
+        self.waitlists.ended.entry(entry).and_modify(|it| it.view.ending = ending);
     }
 
     /// Every entry id that was issued.
@@ -251,6 +251,10 @@ impl Model {
         let mut wanted = (0..show.seat_map.categories.len() as u16).filter(|&it| category.is_none_or(|own| own == it));
         if self.ranks_waitlists() && wanted.all(|it| self.has_ended(id, CategoryId(it))) {
             return Err(bounds("category", "its last entry day has ended"));
+        }
+        self.require_not_barred(id, args.user)?;
+        if email.is_some_and(|email| self.is_inbox_barred(id, email)) {
+            return Err(Refusal::Excluded);
         }
         if let Some(entry) = self.entries.iter().find(|entry| entry.showtime == id && entry.user == args.user) {
             if entry.wish != wish {

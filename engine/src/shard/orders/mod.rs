@@ -33,7 +33,7 @@ use super::attributes::SharedCodeUse;
 use super::holds::{Hold, count};
 use crate::group_state::Events;
 use crate::{
-    Event, ForeignMoney, HoldId, Money, OrderId, OrderState, OrderView, Outcome, Places, QueueState, Refusal,
+    CardHash, Event, ForeignMoney, HoldId, Money, OrderId, OrderState, OrderView, Outcome, Places, QueueState, Refusal,
     SeatState, TicketId, UserId,
 };
 
@@ -102,6 +102,8 @@ pub(super) fn capture(order: &mut OrderView, amount: Money, is_kept: bool) {
 
 /// The reason for refunding a payment that came after the last entry day of one of its places.
 pub(super) const ENTRY_ENDED: &str = "the entry day has ended";
+/// The reason for refunding a payment whose buyer, address or card a tour has barred.
+pub(super) const BUYER_EXCLUDED: &str = "the buyer is excluded from the sale";
 
 impl Shard {
     pub(super) fn order(&self, id: OrderId) -> Result<&OrderView, Refusal> {
@@ -220,13 +222,16 @@ impl Shard {
     }
 
     /// Checks that an order that lost its hold can still buy its places. The error gives the reason if it cannot.
-    pub(super) fn check_rebook(&self, order: &OrderView) -> Result<(), &'static str> {
+    pub(super) fn check_rebook(&self, order: &OrderView, card: Option<CardHash>) -> Result<(), &'static str> {
         // Cancelled and expired orders still list their places. An empty list means that the organiser refunded them.
         if order.places == Places::default() {
             return Err("the order was refunded");
         }
         let showtime = self.showtimes.get(&order.showtime).ok_or("the seats were gone")?;
         showtime.require_not_cancelled().map_err(|_| "the show is cancelled")?;
+        if self.is_rebooking_barred(order, card) {
+            return Err(BUYER_EXCLUDED);
+        }
         if self.state.rules().ends_are_final {
             if order.state == OrderState::Canceled
                 || self.transactions.of(order.order).is_some_and(|it| it.was_canceled)

@@ -23,6 +23,9 @@ impl Shard {
     pub(crate) fn check_order(&self, args: &PlaceOrder) -> Result<&Hold, Refusal> {
         check_email(&args.email)?;
         let hold = self.hold_of(args.hold, args.user)?;
+        if !args.user.is_counter_customer() {
+            self.require_email_not_barred(hold.showtime, &args.email)?;
+        }
         self.showtime(hold.showtime)?.require_not_cancelled()?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);

@@ -13,6 +13,16 @@ use std::collections::BTreeSet;
 /// The reason of a return's refund.
 const REASON: &str = "returned by the buyer";
 
+/// An order's passes that are not void.
+#[derive(Default)]
+pub(in crate::shard) struct PassesByUse {
+    /// The passes that have admitted nobody.
+    pub(in crate::shard) unused: Vec<LineId>,
+    /// How many of the unused passes somebody else has accepted.
+    pub(in crate::shard) transferred: u32,
+    pub(in crate::shard) used: u32,
+}
+
 /// Checks the number of lines, and returns them in order and without repetitions.
 fn distinct_line_ids(line_ids: &[LineId]) -> Result<Vec<LineId>, Refusal> {
     if !(1..=1_000).contains(&line_ids.len()) {
@@ -40,6 +50,20 @@ impl Shard {
     pub(super) fn check_no_conflict(&self, order: &OrderView, line_id: LineId) -> Result<(), PassRefusal> {
         let mut conflicts = self.passes.conflicts.with_prefix(&[order.showtime.0, order.order.0, u64::from(line_id.0)]);
         if conflicts.next().is_some() { Err(PassRefusal::Used) } else { Ok(()) }
+    }
+
+    pub(in crate::shard) fn passes_by_use(&self, order: &OrderView) -> PassesByUse {
+        let all = self.lines_of(order);
+        let mut passes = PassesByUse::default();
+        for line in all.lines.iter().filter(|line| !line.is_void) {
+            if self.presence(order, line.id).is_used || self.check_no_conflict(order, line.id).is_err() {
+                passes.used += 1;
+            } else {
+                passes.unused.push(line.id);
+                passes.transferred += u32::from(all.holder(line.id) != PassHolder::Buyer);
+            }
+        }
+        passes
     }
 
     pub(super) fn check_return(
@@ -113,7 +137,7 @@ impl Shard {
     }
 
     /// Refunds valid lines of a completed order. Returns the outcome and the amount that became due.
-    fn refund_lines(
+    pub(in crate::shard) fn refund_lines(
         &mut self,
         id: OrderId,
         line_ids: &[LineId],

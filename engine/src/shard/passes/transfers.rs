@@ -49,12 +49,18 @@ impl Shard {
         }
     }
 
+    /// The passes of a barred buyer stay where they are. The sender or recipient may be innocent, and is not told why.
+    fn check_buyer_not_barred(&self, order: &OrderView) -> Result<(), PassRefusal> {
+        if self.is_barred_from(order.showtime, order.user) { Err(PassRefusal::TransfersNotAllowed) } else { Ok(()) }
+    }
+
     pub(crate) fn transfer_pass(&mut self, args: &TransferPass, events: &mut Events) -> Result<Outcome, Refusal> {
         check_email(&args.email)?;
         check_language(args.language)?;
         let order = self.order(args.order)?;
         let all = self.lines_of(order);
         self.check_disposable(order, &all, args.line_id, args.from)?;
+        self.check_buyer_not_barred(order)?;
         if !self.pass_rules(order.showtime).allows_transfers(self.state.now) {
             return Err(PassRefusal::TransfersNotAllowed.into());
         }
@@ -97,6 +103,7 @@ impl Shard {
             PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
             PassTransferState::Pending => self.check_valid(order, &all, transfer.line_id)?,
         }
+        self.check_buyer_not_barred(order)?;
         self.check_generations_left(args.order)?;
 
         Ok(self.set_transfer_state(args.order, args.transfer, PassTransferState::Accepted, events))

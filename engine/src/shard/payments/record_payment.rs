@@ -1,13 +1,13 @@
-//! `RecordPayment`: records a payment's success or failure, as reported by the provider.
+//! `RecordPayment` and `RecordCardPayment`: record a payment's success or failure, as reported by the provider.
 
 use super::history::is_at_failure_limit;
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::orders::ENTRY_ENDED;
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, exceeds_currency_limit};
+use crate::shard::orders::{BUYER_EXCLUDED, ENTRY_ENDED};
 use crate::{
-    Event, Money, OrderId, OrderState, OrderView, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal,
-    SaleCause, Timestamp, TransactionKind,
+    CancelOrder, CardHash, Event, Money, OrderId, OrderState, OrderView, Outcome, PaymentOutcome, PaymentView,
+    RecordCardPayment, RecordPayment, Refusal, SaleCause, Timestamp, TransactionKind,
 };
 
 /// Validates the currency and amount of a payment or refund. For refunds, `min` is 1.
@@ -34,7 +34,15 @@ enum PaymentEffect {
 
 impl Shard {
     pub(crate) fn record_payment(&mut self, args: &RecordPayment, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.book_payment(args, false, self.state.now, events)
+        self.book_payment(args, None, false, self.state.now, events)
+    }
+
+    pub(in crate::shard) fn record_card_payment(
+        &mut self,
+        args: &RecordCardPayment,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        self.book_payment(&args.payment, Some(args.card), false, self.state.now, events)
     }
 
     /// Records a payment. With `accumulates`, money already received and due for refund also counts towards the order's
@@ -42,6 +50,7 @@ impl Shard {
     pub(in crate::shard) fn book_payment(
         &mut self,
         args: &RecordPayment,
+        card: Option<CardHash>,
         accumulates: bool,
         moved_at: Timestamp,
         events: &mut Events,
@@ -69,7 +78,7 @@ impl Shard {
         if has_succeeded {
             self.check_payment_capacity(order, args.amount)?;
         }
-        let effect = self.payment_effect(order, args.amount, accumulates);
+        let effect = self.payment_effect(order, args.amount, card, accumulates);
         if is_zero && matches!(effect, PaymentEffect::Refund(_)) {
             // No money has moved, so reply without storing anything.
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
@@ -80,6 +89,7 @@ impl Shard {
         // Mutate and emit events.
         let &RecordPayment { order: id, payment, outcome, amount } = args;
         let showtime = order.showtime;
+        let user = order.user;
         let is_sale = !matches!(effect, PaymentEffect::Refund(_));
         let changes_sale = has_succeeded && !(is_sale && self.is_untouched(order));
         let is_pending = order.state == OrderState::PendingPayment;
@@ -93,6 +103,10 @@ impl Shard {
         if matches!(effect, PaymentEffect::Refund(ENTRY_ENDED)) && has_succeeded && is_pending {
             // While an order is pending, its money waits for the rest of a transfer and is not refunded.
             self.expire_order(id, events);
+        }
+        if matches!(effect, PaymentEffect::Refund(BUYER_EXCLUDED)) && has_succeeded && is_pending {
+            self.cancel_order(&CancelOrder { order: id, user }, events)
+                .expect("an unpaid order can always be cancelled");
         }
         self.end_payment(id, payment);
         self.close_transaction(id, (payment, TransactionKind::Payment), outcome, amount);
@@ -109,6 +123,9 @@ impl Shard {
             events.push(showtime, Event::PaymentSucceeded { order: id, payment, amount });
             let documents = self.receipts.of(id).len();
             self.capture_payment(id, amount, effect, accumulates, events);
+            if is_sale && let Some(card) = card {
+                self.store_card(id, card);
+            }
             self.backdate_documents(id, documents, booked_at);
             if changes_sale {
                 self.book_sale_change(id, SaleCause::Payment(Some(payment)), booked_at);
@@ -148,11 +165,18 @@ impl Shard {
     }
 
     /// What a successful payment of this amount does to the order.
-    fn payment_effect(&self, order: &OrderView, amount: Money, accumulates: bool) -> PaymentEffect {
+    fn payment_effect(
+        &self,
+        order: &OrderView,
+        amount: Money,
+        card: Option<CardHash>,
+        accumulates: bool,
+    ) -> PaymentEffect {
         let is_enough =
             amount.currency == order.total.currency && amount.amount + order.refund_due.amount >= order.total.amount;
         let is_right = amount == order.total || accumulates && is_enough && order.total.amount > 0;
         match order.state {
+            OrderState::PendingPayment if self.is_payment_barred(order, card) => PaymentEffect::Refund(BUYER_EXCLUDED),
             OrderState::PendingPayment if is_right && self.is_too_late_to_pay(order) => {
                 PaymentEffect::Refund(ENTRY_ENDED)
             }
@@ -164,7 +188,7 @@ impl Shard {
             }
             // Orders in these states have lost their hold, whether or not a refund is due.
             OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => {
-                self.check_rebook(order).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
+                self.check_rebook(order, card).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
             }
         }
     }

@@ -147,7 +147,7 @@ impl Shard {
             RecordPayment { order: id, payment: args.payment, outcome: PaymentOutcome::Succeeded, amount: args.amount };
         // Money that a provider may already be refunding must not count towards the total.
         let outcome =
-            self.book_payment(&paid, self.open_refund_of(id).is_none(), args.at.min(self.state.now), events)?;
+            self.book_payment(&paid, None, self.open_refund_of(id).is_none(), args.at.min(self.state.now), events)?;
         let booked = Transaction {
             state: TransactionState::Done,
             moved_at: Some(args.at.min(self.state.now)),

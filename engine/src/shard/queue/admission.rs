@@ -81,8 +81,8 @@ impl Queue {
     }
 
     /// Calls as many buyers as credit, capacity and free seats allow. Buyers who returned after a missed call go first,
-    /// then the next queue positions.
-    pub(crate) fn step(&mut self, now: Timestamp, sale: &Sale, free: u64) -> Step {
+    /// then the next queue positions. It computes at most `look_ups` positions to find the tickets that left before the draw.
+    pub(crate) fn step(&mut self, now: Timestamp, sale: &Sale, free: u64, look_ups: usize) -> Step {
         let claim_by = now + sale.admission.claim_ttl;
         if self.next_step(sale, free).is_none_or(|at| at > now) {
             return Step { recalled: Vec::new(), segment: None, claim_by };
@@ -96,7 +96,7 @@ impl Queue {
         let again_count = again.len() as u64;
         let mut count = wanted - again.len() as u64;
         if count > 0 {
-            count = self.find_gaps(count);
+            count = self.find_gaps(count, look_ups);
         }
         if again_count + count == 0 {
             return Step { recalled: again, segment: None, claim_by };
@@ -136,13 +136,13 @@ impl Queue {
     /// Tickets abandoned before the draw need their positions computed. If there are few, all are computed now. If
     /// there are many, the step looks up the tickets at the next positions instead, so that admission is not delayed,
     /// and spends its remaining look-up budget on the backlog.
-    fn find_gaps(&mut self, wanted: u64) -> u64 {
-        let mut left = self.look_ups_per_step;
+    fn find_gaps(&mut self, wanted: u64, look_ups: usize) -> u64 {
+        let mut left = look_ups;
         let mut known = wanted;
-        if self.unplaced.len() > self.look_ups_per_step {
+        if self.unplaced.len() > look_ups {
             let mut place = self.head.cursor;
             known = 0;
-            while known < wanted && left > self.look_ups_per_step / 2 {
+            while known < wanted && left > look_ups / 2 {
                 place = self.gaps.next_occupied(place);
                 left -= 1;
                 let number = self.number_at(place);
@@ -172,8 +172,8 @@ impl Queue {
     }
 
     /// Runs a step that only computes positions.
-    pub(crate) fn placing_step(&mut self, now: Timestamp) {
-        self.place_leavers(self.look_ups_per_step);
+    pub(crate) fn placing_step(&mut self, now: Timestamp, look_ups: usize) {
+        self.place_leavers(look_ups);
         self.record_step(now);
     }
 

@@ -49,9 +49,10 @@ impl Queue {
         let mut unplaced = BTreeSet::new();
         let drawn = self.shuffle.as_ref().map(Shuffle::positions).unwrap_or_default();
         for (number, ticket) in self.tickets() {
-            // A buyer who rejoined is indexed by the later ticket.
-            let known = self.ticket_of(ticket.user());
-            if known != Some(number) && (known < Some(number) || !self.standing(number).is_over()) {
+            // A buyer who rejoined is indexed by the later ticket, and only the one that counts can be active.
+            if self.ticket_of(ticket.user()) != Some(number)
+                && (self.latest_ticket_of(ticket.user()) < Some(number) || !self.standing(number).is_over())
+            {
                 return Err(format!("ticket {number} is not found by its owner"));
             }
             let place = drawn.get(number.0 as usize - 1).map_or(number.0, |position| position + 1);
@@ -124,6 +125,7 @@ impl Queue {
         self.check_structure()?;
         self.check_calls()?;
         self.audit_returned()?;
+        self.check_preferred()?;
         for number in head.first_segment..head.next_segment {
             let segment = self.segments.get(number).ok_or("a segment is missing")?;
             if segment.called != called_in.remove(&number).unwrap_or(0) {

@@ -47,6 +47,15 @@ impl Gaps {
         self.len += 1;
     }
 
+    /// Removes a position that is a gap.
+    pub(super) fn remove(&mut self, place: u64) {
+        let page = self.pages.get_mut(&(place / PAGE_LEN)).expect("the caller found the gap");
+        self.len -= page.clear((place % PAGE_LEN / 64) as usize, 1 << (place % 64));
+        if page.count == 0 {
+            self.pages.remove(&(place / PAGE_LEN));
+        }
+    }
+
     /// The number of gaps before `place`.
     pub(super) fn before(&self, place: u64) -> u64 {
         let number = place / PAGE_LEN;
@@ -168,6 +177,18 @@ impl Gaps {
 mod tests {
     use super::Gaps;
     use std::collections::BTreeSet;
+
+    #[test]
+    fn removing_a_gap_undoes_its_insertion() {
+        let mut gaps = Gaps::default();
+        gaps.insert(70);
+        let before = gaps.clone();
+        for place in [6, 71, 5_000] {
+            gaps.insert(place);
+            gaps.remove(place);
+            assert_eq!(gaps, before, "{place}");
+        }
+    }
 
     #[test]
     fn gaps_match_a_naive_set() {

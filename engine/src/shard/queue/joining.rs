@@ -20,7 +20,8 @@ impl Queue {
         let index = (number.0 - 1) as usize;
         self.pages.push(index, Ticket::new(user));
         self.dirty.insert((index / PAGE_LEN) as u64);
-        let before = self.put_index(number.0 as u32, user);
+        let latest = self.put_index(number.0 as u32, user);
+        let before = self.returned.preferred.remove(user).or(latest);
         assert!(before.is_none_or(|before| self.standing(before).is_over()), "{user} has a ticket already");
         if is_drawn && !self.is_drawn() && !self.head.awaits_beacon {
             let page = self.head.frontier.count() / PAGE_LEN as u64;
@@ -51,7 +52,7 @@ impl Queue {
         let mut place = self.position_of(number);
         let mut flag = Flag::Left;
         let mut session = None;
-        match self.standing(number) {
+        match self.standing_at(number, || place) {
             TicketStanding::Prequeue if number.0 <= self.head.frontier.count() && self.head.draw.is_none() => {
                 // The draw will assign the ticket's position.
                 self.unplaced.insert(number.0);

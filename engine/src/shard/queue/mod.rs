@@ -6,9 +6,9 @@
 //!
 //! One file per topic: [`ticket`] (stored format), [`joining`] (joining and leaving), [`drawing`] (opening and draw
 //! proofs), [`admission`] (rate limit and steps), [`gaps`] (abandoned positions), [`claims`] (sessions and missed
-//! claims), [`returned`] (buyers who return after a missed call), [`presence`] (idle detection), [`progress`] (funnel
-//! stages), [`profile`] (the public count), [`winners`] (a ballot's promise), [`ticket_pages`] and
-//! [`owner_index`] (memory layout), [`rows`] and [`audit`].
+//! claims), [`returned`] (buyers who return after a missed call), [`restoring`] (tickets that staff give back),
+//! [`presence`] (idle detection), [`progress`] (funnel stages), [`profile`] (the public count), [`winners`] (a ballot's
+//! promise), [`ticket_pages`] and [`owner_index`] (memory layout), [`rows`] and [`audit`].
 
 pub(super) mod admission;
 mod audit;
@@ -20,6 +20,7 @@ mod owner_index;
 mod presence;
 mod profile;
 mod progress;
+mod restoring;
 mod returned;
 mod rows;
 mod ticket;
@@ -142,8 +143,6 @@ pub(crate) struct Queue {
     /// A copy of the group's rules up to level 3. Later level changes do not update this copy, so read newer rules from
     /// the group's state. Derived.
     rules: Rules,
-    /// See [`Bounds::look_ups_per_step`].
-    look_ups_per_step: usize,
     pub(crate) head_dirty: bool,
     dirty: BTreeSet<u64>,
 }
@@ -230,7 +229,6 @@ impl Queue {
             has_public_sale: false,
             attendance_dirty: false,
             rules: Rules::at(1),
-            look_ups_per_step: bounds.look_ups_per_step,
             head_dirty: true,
             dirty: BTreeSet::new(),
         }
@@ -248,6 +246,7 @@ impl Queue {
             + self.segments.slot_bytes()
             + self.presence.last_seen.slot_bytes()
             + self.returned.tickets.slot_bytes()
+            + self.returned.preferred.memory_bytes(|_| 0)
             + tree_bytes::<u64>(self.unplaced.len())
             + self.head.active as usize * ACTIVE_BUYER_BYTES
     }
@@ -267,8 +266,13 @@ impl Queue {
         self.ticket(number).map(|ticket| ticket.user())
     }
 
-    /// A buyer's most recent ticket.
+    /// The ticket that counts for a buyer: their most recent, unless an earlier one was restored. All their others are over.
     pub(crate) fn ticket_of(&self, user: UserId) -> Option<TicketNumber> {
+        self.returned.preferred.get(&user).copied().or_else(|| self.latest_ticket_of(user))
+    }
+
+    /// A buyer's most recent ticket.
+    pub(crate) fn latest_ticket_of(&self, user: UserId) -> Option<TicketNumber> {
         self.index.find(user, &self.pages).map(|number| TicketNumber(u64::from(number)))
     }
 
@@ -330,11 +334,7 @@ impl Queue {
     }
 
     /// Like [`Self::standing`], for a caller who has a cheaper way to the ticket's position.
-    pub(in crate::shard::queue) fn standing_at(
-        &self,
-        number: TicketNumber,
-        position: impl FnOnce() -> u64,
-    ) -> TicketStanding {
+    pub(crate) fn standing_at(&self, number: TicketNumber, position: impl FnOnce() -> u64) -> TicketStanding {
         let ticket = self.ticket(number).expect("the caller found the ticket");
         match ticket.flag() {
             Flag::Shopping | Flag::ShoppingBought => TicketStanding::Shopping { until: Timestamp(ticket.detail()) },
@@ -347,22 +347,21 @@ impl Queue {
                 if place > self.head.cursor {
                     return in_line;
                 }
-                if let Some((segment, value)) = self.segment_of(place)
-                    && !value.is_over
-                {
-                    return TicketStanding::Called { segment: Some(segment), claim_by: value.claim_by };
-                }
+                // A restored ticket can have its position in a live segment, whose call is not its own.
                 match self.returned.tickets.get(number.0) {
                     Some(None) => in_line,
                     Some(&Some(claim_by)) => TicketStanding::Called { segment: None, claim_by },
-                    None => TicketStanding::Expired,
+                    None => match self.live_segment_of(place) {
+                        Some((segment, it)) => TicketStanding::Called { segment: Some(segment), claim_by: it.claim_by },
+                        None => TicketStanding::Expired,
+                    },
                 }
             }
         }
     }
 
-    /// The segment in which a position was called, unless the segment has been dropped.
-    fn segment_of(&self, place: u64) -> Option<(u64, &Segment)> {
+    /// The segment in which a position was called, if its claim window is still open.
+    fn live_segment_of(&self, place: u64) -> Option<(u64, &Segment)> {
         if place <= self.head.dropped_to {
             return None;
         }
@@ -377,7 +376,7 @@ impl Queue {
                 high = middle;
             }
         }
-        self.segments.get(low).filter(|segment| segment.from <= place).map(|segment| (low, segment))
+        self.segments.get(low).filter(|segment| segment.from <= place && !segment.is_over).map(|segment| (low, segment))
     }
 
     /// Records that seats are on public sale, if the queue is open.

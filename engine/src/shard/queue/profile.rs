@@ -118,7 +118,7 @@ mod tests {
                 check(&queue, seed);
 
                 now = now + Millis(1_000);
-                if let Some(segment) = queue.step(now, &sale, u64::MAX).segment {
+                if let Some(segment) = queue.step(now, &sale, u64::MAX, Bounds::PRODUCTION.look_ups_per_step).segment {
                     queue.end_segment(segment);
                 }
                 for ticket in (1..=queue.head.cursor).map(TicketNumber) {

@@ -1,17 +1,20 @@
-//! Buyers who return after missing their call. They keep their queue positions and are called first.
+//! Buyers who return after missing their call, or whose turn is given back. They keep their queue positions and are called first.
 
 use super::{Queue, TicketStanding};
+use crate::storage::stored_map::StoredMap;
 use crate::storage::table::Table;
-use crate::{TicketNumber, Timestamp};
+use crate::{TicketNumber, Timestamp, UserId};
 use std::collections::BTreeMap;
 
-/// The tickets that returned after a missed call.
+/// The tickets that wait or are called again after the cursor has passed them.
 #[derive(Debug, Default)]
 pub(super) struct Returned {
     /// The claim deadline by ticket number; `None` until the ticket is called again.
     pub(super) tickets: Table<Option<Timestamp>>,
-    /// The total number of returns.
+    /// The total number of returns after a call.
     pub(super) count: u64,
+    /// The ticket that counts for each owner who got an earlier one back, instead of their latest.
+    pub(super) preferred: StoredMap<UserId, TicketNumber>,
     /// Tickets waiting to be called again, by position. Derived.
     waiting: BTreeMap<u64, TicketNumber>,
 }
@@ -28,11 +31,21 @@ impl Queue {
         if self.waiting() == 0 {
             self.reset_rate_samples(now);
         }
-        self.returned.tickets.insert(number.0, None);
         self.returned.count += 1;
         self.attendance_dirty = true;
+        self.add_returned(number);
+    }
+
+    /// Lets a ticket whose position the cursor has reached wait for a call of its own.
+    pub(super) fn add_returned(&mut self, number: TicketNumber) {
+        self.returned.tickets.insert(number.0, None);
         let place = self.position_of(number);
         self.returned.waiting.insert(place, number);
+    }
+
+    /// Whether a ticket waits to be called again, or was called again and has not claimed.
+    pub(crate) fn has_returned(&self, number: TicketNumber) -> bool {
+        self.returned.tickets.get(number.0).is_some()
     }
 
     /// The number of tickets waiting to be called again.
@@ -80,7 +93,12 @@ impl Queue {
         self.head.active -= 1;
         self.head.report.missed += 1;
         self.head_dirty = true;
-        self.position_of(number)
+        let place = self.position_of(number);
+        if self.live_segment_of(place).is_some() {
+            // The ticket was restored, and would otherwise count as called with that segment.
+            self.leave_missed_call(number);
+        }
+        place
     }
 
     /// Reverts the calls of one segment. Returns the tickets, which now wait to be called again.

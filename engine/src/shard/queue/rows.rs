@@ -22,6 +22,7 @@ pub(crate) const TABLES: Schema<Queue> = Schema(&[
     table!(0x24, dirty: attendance_dirty, value: Queue::attendance_row, load: Queue::load_attendance),
     table!(0x25, presence.last_seen),
     table!(0x26, returned.tickets),
+    table!(0xeb, returned.preferred),
 ]);
 
 /// Pages of queue tickets, which outlive their showtime during a purge.
@@ -120,7 +121,11 @@ impl Queue {
         self.check_calls()?;
         self.load_returned()?;
         self.load_presence()?;
-        if let Some(live) = earlier.into_iter().find(|number| !self.standing(*number).is_over()) {
+        self.check_preferred()?;
+        let replaced = self.returned.preferred.keys().filter_map(|&user| self.latest_ticket_of(user));
+        let counts = |number| self.owner(number).and_then(|user| self.ticket_of(user)) == Some(number);
+        if let Some(live) = earlier.into_iter().chain(replaced).find(|&it| !self.standing(it).is_over() && !counts(it))
+        {
             return Err(format!("the owner of ticket {live} has two"));
         }
         self.head_dirty = false;

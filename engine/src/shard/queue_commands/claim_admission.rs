@@ -5,7 +5,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::queue::TicketStanding;
-use crate::{ClaimAdmission, Event, Outcome, QueueState, Refusal};
+use crate::{ClaimAdmission, Event, Outcome, QueueState, Refusal, TicketId};
 
 impl Shard {
     pub(crate) fn claim_admission(&mut self, args: &ClaimAdmission, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -37,6 +37,9 @@ impl Shard {
         self.remove_recall_deadline(args.showtime, args.ticket, segment, claim_by);
         self.showtime_mut(args.showtime).queue.claim(args.ticket, segment, now, expires_at);
         self.deadlines.insert(expires_at, Due::Session(args.showtime, args.ticket));
+        if segment.is_none() {
+            self.resume_earlier_turns(TicketId { queue: args.showtime.own_queue(), number: args.ticket });
+        }
 
         events.push(args.showtime, Event::AdmissionClaimed { ticket: args.ticket, expires_at });
         let ticket = Box::new(self.ticket_view(&self.showtimes[&args.showtime], args.ticket));

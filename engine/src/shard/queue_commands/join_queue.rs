@@ -2,7 +2,7 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{Denial, Event, JoinQueue, Method, Outcome, QueueId, QueueState, Refusal, UserId};
+use crate::{Denial, Event, JoinQueue, Method, Outcome, QueueId, QueueState, Refusal, TicketId, UserId};
 
 impl Shard {
     pub(crate) fn join_queue(&mut self, args: &JoinQueue, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -19,6 +19,7 @@ impl Shard {
     ) -> Result<Outcome, Refusal> {
         let id = queue.showtime();
         let showtime = self.showtime(id)?;
+        self.require_not_barred(id, user)?;
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {}
             Method::Passthrough => return Err(Refusal::NoLine),
@@ -61,15 +62,18 @@ impl Shard {
         // Mutate and emit events.
         let now = self.state.now;
         let is_drawn = showtime.sale().method == Method::Draw || showtime.accepts_lottery_entrants(rules);
-        let queue = &mut self.showtime_mut(id).queue;
+        let earlier = if is_rejoining { showtime.queue.latest_ticket_of(user) } else { None };
         let ticket = match missed_ticket {
             Some(ticket) => {
-                queue.requeue_after_missed_call(ticket, now);
+                self.showtime_mut(id).queue.requeue_after_missed_call(ticket, now);
                 events.push(id, Event::QueueReturned { ticket });
                 ticket
             }
             None => {
-                let ticket = queue.join(user, is_drawn, now);
+                let ticket = self.showtime_mut(id).queue.join(user, is_drawn, now);
+                if let Some(earlier) = earlier {
+                    self.record_earlier_ticket(TicketId { queue, number: ticket }, earlier);
+                }
                 events.push(id, Event::QueueJoined { ticket, user });
                 self.confirm_entry(id, ticket, events);
                 ticket

@@ -169,6 +169,7 @@ impl Shard {
             self.draw_positions(id, events);
         }
         self.showtime_mut(id).queue.open(now, &sale);
+        self.restart_signal_retention(id);
         self.freed.insert(id);
         self.schedule_step(id);
         events.push(id, Event::QueueOpened);
@@ -356,6 +357,7 @@ impl Shard {
         let now = self.state.now;
         let free = self.call_limit(&self.showtimes[&id]);
         let ballot_turn = self.ballot(id).map(|ballot| ballot.turn);
+        let look_ups = self.look_ups_per_step();
         let showtime = self.showtime_mut(id);
         showtime.step_due = None;
         if showtime.queue.head.state == QueueState::Closed {
@@ -367,23 +369,34 @@ impl Shard {
         sale.admission.claim_ttl = ballot_turn.unwrap_or(sale.admission.claim_ttl);
         let is_admission_due = showtime.queue.next_step(&sale, free).is_some_and(|at| at <= now);
         if !is_admission_due && showtime.next_placing_step().is_some() {
-            showtime.queue.placing_step(now);
+            showtime.queue.placing_step(now, look_ups);
             self.schedule_step(id);
             return;
         }
-        let Step { recalled: again, segment, claim_by } = showtime.queue.step(now, &sale, free);
+        let Step { recalled: again, segment, claim_by } = showtime.queue.step(now, &sale, free, look_ups);
         let called = segment
             .map(|number| (number, showtime.queue.segment(number).expect("the entry was just inserted").clone()));
         if !again.is_empty() {
             again.iter().for_each(|&ticket| self.deadlines.insert(claim_by, Due::RecallClaim(id, ticket)));
+            self.await_repeat_invitations(id, &again);
             events.push(id, Event::QueueRecalled { tickets: again, claim_by });
         }
         if let Some((number, Segment { from, to, .. })) = called {
             self.deadlines.insert(claim_by, Due::Claims(id, number));
             self.await_invitations(id, from, to);
+            self.record_call_minute(id, from);
             events.push(id, Event::QueueAdmitted { from, to, claim_by });
         }
         self.schedule_step(id);
+    }
+
+    fn look_ups_per_step(&self) -> usize {
+        let bounds = &self.state.bounds;
+        if self.state.rules().shortens_placing_steps {
+            bounds.look_ups_per_short_step
+        } else {
+            bounds.look_ups_per_step
+        }
     }
 
     /// Removes the individual claim deadline of a ticket that was called again after a missed call.

@@ -3,7 +3,7 @@
 use crate::shard::Shard;
 use crate::shard::queue::WinnerPlaces;
 use crate::shard::showtime::count;
-use crate::{HoldId, OrderId, OrderState, QueueId, SeatState, ShowtimeId, TicketNumber};
+use crate::{HoldId, OrderId, OrderState, QueueId, SeatState, ShowtimeId, TicketId, TicketNumber};
 use std::collections::BTreeMap;
 
 /// The places of a round's buyers.
@@ -100,6 +100,20 @@ impl Shard {
             self.tours.hold_rounds.insert(id.counter(), self.current_round(tour).own_queue());
             self.count_hold_places(id, SeatState::Available, SeatState::Held, places);
         }
+    }
+
+    /// Counts all the places of a ticket whose session has just begun, if it is a ballot's.
+    pub(in crate::shard) fn recount_winner_places(&mut self, ticket: TicketId) {
+        if self.ballot(ticket.queue.showtime()).is_none() {
+            return;
+        }
+        let round = self.queue(ticket.queue);
+        let owner = round.queue.owner(ticket.number).expect("the caller found the ticket");
+        let orders = self.buyer_view(round, owner).orders.into_iter().filter_map(|id| self.order(id).ok());
+        let paid = orders.filter(|it| it.state == OrderState::Completed && self.ticket_of_order(it) == Some(ticket));
+        let held = self.holds_of_ticket(ticket).map(|(_, hold)| count(&hold.places));
+        let places = paid.map(|order| count(&order.places)).chain(held).fold(0, u32::saturating_add);
+        self.showtime_mut(ticket.queue.showtime()).queue.winner_places.change(ticket.number, |_| places);
     }
 
     fn count_places(&mut self, origin: Origin, from: SeatState, to: SeatState, places: u32) {

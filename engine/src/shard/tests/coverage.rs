@@ -11,7 +11,10 @@ use crate::testing::precedence::name_of;
 use crate::testing::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 31] = [
+const TRANSCRIPTS: [&str; 34] = [
+    include_str!("review.rs"),
+    include_str!("exclusions.rs"),
+    include_str!("support.rs"),
     include_str!("supply.rs"),
     include_str!("settings.rs"),
     include_str!("tours.rs"),

@@ -23,6 +23,7 @@ mod counter;
 mod coverage;
 mod determinism;
 mod drawing;
+mod exclusions;
 mod former_sales;
 mod golden;
 mod growth;
@@ -51,6 +52,8 @@ mod reissue;
 mod relays;
 mod restore;
 mod restore_pause;
+mod review;
+mod review_scripts;
 mod rooms;
 mod rounds;
 mod settings;
@@ -60,6 +63,7 @@ mod sinks;
 mod storage;
 mod sums;
 mod supply;
+mod support;
 mod tours;
 mod transactions;
 mod visits;
@@ -504,6 +508,7 @@ fn outcome_text(outcome: &Outcome) -> String {
         }
         Outcome::Scanned { results } => list(results.iter().map(passes::result_text), ", "),
         Outcome::PassTransfer { transfer } => format!("t{} {:?}", transfer.number, transfer.state),
+        Outcome::ExclusionBegun { exclusion } => format!("exclusion {}", exclusion.0),
         other => format!("{other:?}"),
     }
 }

@@ -144,6 +144,32 @@ fn a_flipped_bit_never_panics() {
 }
 
 #[test]
+fn damaged_rows_of_review_and_exclusions_never_panic() {
+    let mut world = World::with_bounds(Bounds::SMALL);
+    commands::script(
+        &mut world,
+        "0s org tour create fifo; 0s org sale fifo on=date1; 0s org tour join on=date1; 0s org tour review on; \
+         1s ann joinround net=1 on=round1; 1s ann claim on=round1; 1s ann hold A1 on=date1; 1s ann order h1; \
+         1s ann paycard o1 p1 ok 5000 card=7; 2s ann join on=round1; 3s org tour exclude ann; 4s bob join on=round1; \
+         5s bob leave on=round1; 6s bob join on=round1; 7s bob leave on=round1; 8s org tour restore 3 on=round1",
+    );
+    let rows = world.shard.rows();
+    let mut tables = std::collections::BTreeSet::new();
+    for (index, row) in rows.iter().enumerate().filter(|(_, row)| (0xe0..=0xeb).contains(&row.key[0])) {
+        tables.insert(row.key[0]);
+        let mut cut = rows.clone();
+        cut[index].value.pop();
+        assert!(load(Bounds::SMALL, cut).is_err(), "row {:02x?} is cut", row.key);
+        for bit in 0..row.value.len() * 8 {
+            let mut flipped = rows.clone();
+            flipped[index].value[bit / 8] ^= 1 << (bit % 8);
+            let _ = load(Bounds::SMALL, flipped);
+        }
+    }
+    assert_eq!(tables.len(), 12, "a table without a row is a table untested: {tables:02x?}");
+}
+
+#[test]
 fn the_empty_machine_has_no_rows() {
     let mut shard = Shard::new(GROUP);
     assert!(shard.rows().is_empty() && shard.drain_dirty().is_empty());

@@ -36,6 +36,11 @@ impl Ballot {
         self.unsent.contains_key(&place)
     }
 
+    /// The position of a winner who waits for their invitation.
+    fn unsent_place(&self, number: TicketNumber) -> Option<u64> {
+        self.unsent.iter().find(|(_, unsent)| **unsent == number).map(|(&place, _)| place)
+    }
+
     /// The winners at these positions who wait for their invitation.
     pub(in crate::shard) fn reachable(&self, from: u64, to: u64) -> Reachable {
         let wanted = self.unsent.range(from..).take_while(|(place, _)| **place <= to);
@@ -100,6 +105,18 @@ impl Shard {
         self.tours.ballots.get_mut(id).expect("the ballot was just found").unsent.extend(called);
     }
 
+    /// Records that the winners whose turns were given back, and who are now called again, need new invitations.
+    pub(in crate::shard) fn await_repeat_invitations(&mut self, id: ShowtimeId, tickets: &[TicketNumber]) {
+        if self.ballot(id).is_none() {
+            return;
+        }
+        let round = &self.showtimes[&id];
+        let with_place =
+            |&number: &TicketNumber| Some((round.queue.public_position(number, round.sale().method)?, number));
+        let called = tickets.iter().filter_map(with_place);
+        self.tours.ballots.get_mut(id).expect("the ballot was just found").unsent.extend(called);
+    }
+
     pub(super) fn note_invitation(
         &mut self,
         tour: TourId,
@@ -109,16 +126,19 @@ impl Shard {
     ) -> Result<(), Refusal> {
         let id = ticket.queue.showtime();
         let ballot = self.ballot_mut(tour, id)?;
-        let Some((&place, _)) = ballot.unsent.iter().find(|(_, number)| **number == ticket.number) else {
-            return Ok(());
-        };
+        let Some(place) = ballot.unsent_place(ticket.number) else { return Ok(()) };
         ballot.unsent.remove(&place);
         ballot.undeliverable += u64::from(result == InvitationResult::Undeliverable);
-        if let TicketStanding::Called { segment: Some(segment), claim_by } =
-            self.showtimes[&id].queue.standing(ticket.number)
-        {
-            self.deadlines.remove(claim_by, Due::Claims(id, segment));
-            self.extend_late_turns(id, segment, events);
+        match self.showtimes[&id].queue.standing(ticket.number) {
+            TicketStanding::Called { segment: Some(segment), claim_by } => {
+                self.deadlines.remove(claim_by, Due::Claims(id, segment));
+                self.extend_late_turns(id, segment, events);
+            }
+            TicketStanding::Called { segment: None, claim_by } => {
+                self.deadlines.remove(claim_by, Due::RecallClaim(id, ticket.number));
+                self.extend_late_recall(id, ticket.number, place, events);
+            }
+            _ => {}
         }
         self.schedule_step(id);
         Ok(())
@@ -148,6 +168,20 @@ impl Shard {
         }
     }
 
+    /// Like [`Self::extend_late_turns`], for the winner at this position who was called again.
+    fn extend_late_recall(&mut self, id: ShowtimeId, number: TicketNumber, place: u64, events: &mut Events) {
+        let standing = self.showtimes[&id].queue.standing_at(number, || place);
+        let TicketStanding::Called { claim_by: before, .. } = standing else {
+            panic!("a recall had a deadline and has ended")
+        };
+        let claim_by = deadline_after_invitation(before, self.tours.ballots[&id].turn, self.state.now);
+        self.deadlines.insert(claim_by, Due::RecallClaim(id, number));
+        if claim_by != before {
+            self.showtime_mut(id).queue.move_recall_deadline(number, claim_by);
+            events.push(id, Event::ClaimsExtended { from: place, to: place, claim_by });
+        }
+    }
+
     /// Extends a ballot's expiring turn if its winner could not use it, and returns whether it did. The caller has already
     /// removed the deadline.
     pub(in crate::shard) fn extend_unusable_turn(&mut self, id: ShowtimeId, due: Due, events: &mut Events) -> bool {
@@ -157,10 +191,18 @@ impl Shard {
             self.restart_turns(id, events);
             return true;
         }
+        if let Due::RecallClaim(_, number) = due
+            && let Some(place) = ballot.unsent_place(number)
+        {
+            self.extend_late_recall(id, number, place, events);
+            return true;
+        }
         let Due::Claims(_, number) = due else { return false };
         let queue = &self.showtimes[&id].queue;
         let segment = queue.segment(number).expect("a live segment has a deadline");
-        let mut unsent = ballot.reachable(segment.from, segment.to).tickets.into_iter();
+        let unsent = ballot.reachable(segment.from, segment.to).tickets.into_iter();
+        // A restored turn has a deadline of its own.
+        let mut unsent = unsent.filter(|&number| !queue.has_returned(number));
         let is_awaited = unsent.any(|number| matches!(queue.standing(number), TicketStanding::Called { .. }));
         if is_awaited {
             self.extend_late_turns(id, number, events);

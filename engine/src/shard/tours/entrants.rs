@@ -1,13 +1,15 @@
-//! What a ballot tells its entrants, who have closed the page, and the withdrawal of a closed account.
+//! What a ballot tells its entrants, who have closed the page, the list of them, and the withdrawal of a closed account.
 //!
 //! An event covers a range of entries, so no step reads them. The relay decides for each entry whether the news concerns it.
 
 use crate::group_state::Events;
+use crate::incremental::{QueryBudget, cost};
 use crate::protocol::validation::{check_capacity, check_user_text};
 use crate::shard::Shard;
 use crate::{
-    BallotNews, EntrantMessage, Event, HolderMessage, LeaveQueue, MESSAGE_LEN_MAX, MESSAGES_MAX, Outcome, QueueId,
-    QueueState, Refusal, SUBJECT_LEN_MAX, ShowtimeId, TicketNumber, TourId, UserId,
+    BallotEntrant, BallotNews, ENTRANTS_PER_ANSWER_MAX, EntrantMessage, Event, HolderMessage, LeaveQueue,
+    MESSAGE_LEN_MAX, MESSAGES_MAX, Outcome, QueryStep, QueueId, QueueState, Refusal, SUBJECT_LEN_MAX, ShardAnswer,
+    ShowtimeId, TicketNumber, TourId, UserId,
 };
 
 impl Shard {
@@ -75,11 +77,44 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
+    pub(in crate::shard) fn ballot_entrants(&self, round: QueueId, after: TicketNumber, limit: u32) -> QueryStep<Self> {
+        if self.ballot(round.showtime()).is_none() {
+            return QueryStep::Answer(ShardAnswer::BallotEntrants(None));
+        }
+        let numbers = after.0.saturating_add(1)..=self.queue(round).queue.head.joined;
+        let page = numbers.map(TicketNumber).take(limit.min(ENTRANTS_PER_ANSWER_MAX) as usize);
+        let describe = move |shard: &Self, number, budget: &mut QueryBudget| {
+            budget.spend(cost::DRAW_POSITION + cost::COPY);
+            shard.ballot_entrant(round, number)
+        };
+        self.collect_in_steps(page, describe, Vec::new(), |entrants| ShardAnswer::BallotEntrants(Some(entrants)))
+    }
+
+    fn ballot_entrant(&self, id: QueueId, number: TicketNumber) -> Option<BallotEntrant> {
+        let round = self.showtimes.get(&id.showtime())?;
+        let owner = round.queue.owner(number)?;
+        let place = round.queue.public_position(number, round.sale().method);
+        // Until the draw, a ticket has its number as its position.
+        let standing = round.queue.standing_at(number, || place.unwrap_or(number.0));
+        Some(BallotEntrant {
+            number,
+            account: self.identity.canonical_id(owner),
+            state: self.ticket_state(round, standing),
+            place,
+            is_excluded: self.is_barred(id.tour()?, owner),
+        })
+    }
+
     pub(in crate::shard) fn withdraw_entries(&mut self, account: UserId, events: &mut Events) -> Outcome {
+        self.erase_all_signals(account);
         let users: Vec<_> = self.identity.with_merged_guests(account).collect();
         for id in self.tours.ballots.keys().copied().collect::<Vec<_>>() {
             // Every entrant has passed the gate, so this spares the other ballots their decompression.
             if !users.iter().any(|&user| self.has_gate_record(id.own_queue(), user)) {
+                continue;
+            }
+            // Otherwise a barred person could close the account, and enter again with the same address.
+            if id.tour().is_some_and(|tour| self.is_barred(tour, account)) {
                 continue;
             }
             for &user in &users {

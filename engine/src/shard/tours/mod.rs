@@ -130,6 +130,12 @@ impl Shard {
             TourChange::WriteToEntrants(round, message) => {
                 return self.write_to_entrants(tour, *round, message, events);
             }
+            &TourChange::SetReview(is_on) => self.set_review(tour, is_on)?,
+            TourChange::Exclude(new) => return self.exclude(tour, new),
+            &TourChange::UndoExclusion(number) => return self.undo_exclusion(tour, number),
+            &TourChange::Readmit(number, user) => return self.readmit(tour, number, user, events),
+            &TourChange::BarAddress(user, address) => return self.bar_address(tour, user, address),
+            &TourChange::RestoreTurn(ticket) => return self.restore_turn(tour, ticket, events),
             &TourChange::StopWaiting(round) => return self.stop_waiting(tour, round, events).map(|()| Outcome::Done),
             &TourChange::RemoveRound(round) => self.remove_round(tour, round.showtime(), events)?,
             TourChange::RenameRound(round, name) => {
@@ -152,7 +158,7 @@ impl Shard {
         Ok(())
     }
 
-    fn tour(&self, tour: TourId) -> Result<&Tour, Refusal> {
+    pub(super) fn tour(&self, tour: TourId) -> Result<&Tour, Refusal> {
         self.tours.all.get(&tour).ok_or(Refusal::NoSuchShowtime)
     }
 

@@ -17,6 +17,7 @@ impl Shard {
             tour_seats_max: stored.limit.seats_max,
             tour_counts_addresses: stored.limit.counts_addresses,
             cap: self.cap_of(id.own_queue()),
+            tour_has_review: self.review.tours.contains_key(&tour),
         })
     }
 

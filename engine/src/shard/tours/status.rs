@@ -69,6 +69,8 @@ impl Shard {
         TourStatus {
             tour,
             limit: stored.limit,
+            has_review: self.review.tours.contains_key(&tour),
+            excluded_places: self.excluded_places(tour),
             current_round: self.current_round(tour),
             rounds: rounds.collect(),
             dates: self

@@ -35,10 +35,16 @@ impl Shard {
     }
 
     /// Ends an entry, which must exist, because its buyer may no longer take part in the sale.
-    pub(in crate::shard) fn revoke_entry(&mut self, entry: OfferId, user: UserId, events: &mut Events) {
+    pub(in crate::shard) fn revoke_entry(
+        &mut self,
+        entry: OfferId,
+        user: UserId,
+        ending: EntryEnding,
+        events: &mut Events,
+    ) {
         self.leave_waitlist(&LeaveWaitlist { entry, user }, events).expect("the caller found the entry");
         if let Some(ended) = self.waitlist_records.ended.get_mut(entry.counter()) {
-            ended.ending = EntryEnding::Revoked;
+            ended.ending = ending;
         }
     }
 

@@ -242,6 +242,10 @@ impl Shard {
         let is_wheelchair = kind == EntryKind::Wheelchair;
         let wish = SeatRequest { quantity, category, together: args.together || is_wheelchair };
         self.check_may_be_offered(showtime, wish, kind)?;
+        self.require_not_barred(id, user)?;
+        if let Some(email) = email {
+            self.require_email_not_barred(id, email)?;
+        }
         if let Some(counter) = showtime.waitlist.entry_of(user) {
             let is_same = self.entries.get(counter).is_some_and(|entry| entry.wish == wish)
                 && self.priority_of(counter).is_wheelchair == is_wheelchair;

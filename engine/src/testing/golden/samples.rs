@@ -200,6 +200,7 @@ pub(super) fn outcomes() -> Vec<Outcome> {
         Outcome::DeadLettersResolved { count: 300, has_more: true },
         Outcome::ChangesApplied { refused: vec![(3, Refusal::InUse)] },
         Outcome::TourCreated { tour: TourId::new(GroupId(1), 2) },
+        Outcome::ExclusionBegun { exclusion: ExclusionNumber(300) },
         Outcome::Scanned {
             results: vec![ScanResult {
                 verdict: ScanVerdict::AlreadyUsed,
@@ -382,5 +383,8 @@ pub(super) fn events() -> Vec<Event> {
             to: TicketNumber(4),
             news: crate::BallotNews::Message(2, crate::EntrantGroup::Waiting),
         },
+        Event::BuyerExcluded { exclusion: ExclusionNumber(300), user },
+        Event::BuyerReadmitted { exclusion: ExclusionNumber(300), user },
+        Event::PlaceRestored { ticket, is_passed: true },
     ]
 }

@@ -74,6 +74,7 @@ pub(super) async fn render(
         has_ended: round.state == QueueState::Closed,
         is_signed_in: visit.signed_in().is_some(),
         ticket: ticket.map(|ticket| ticket.id().to_string()),
+        reference: ticket.and_then(|ticket| ticket.id().reference()),
         // A drawn position also counts withdrawn entries.
         place: ahead.map(|ahead| (ballot.invited + ahead + 1).min(status.entries())),
         chances: waiting.and_then(|ticket| chances_view(status, ticket)),

@@ -3,6 +3,7 @@
 //! - `catalogue` lists events. `showtime` picks `queue`, `seats` or `checkout`, whose forms go to `queue_forms`,
 //!   `hold_forms` and `payment_forms`.
 //! - `buyer_status` says on other pages where the visitor stands in a sale.
+//! - `exclusion` tells a buyer that staff have excluded them from a tour.
 //! - Waiting: `draw`, `contact` (turn notifications), `device_link`, `tour` and `ballot` for rounds, and `room_queue` for a room's run.
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), and `waitlist_access`
 //!   (invitations on other pages, and the authorisation of forms by a link).
@@ -17,6 +18,7 @@ mod checkout;
 pub(super) mod contact;
 pub(super) mod device_link;
 pub(super) mod draw;
+mod exclusion;
 mod expired_hold;
 pub(super) mod hold_forms;
 pub(super) mod order_email;

@@ -3,7 +3,7 @@
 use super::checkout::{form_level_notice, pay_form, payment_terms};
 use super::order_payment::PaymentProgress;
 use super::saved_links::SavedLinks;
-use super::{order_payment, tour};
+use super::{exclusion, order_payment, tour};
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
@@ -297,6 +297,7 @@ pub(super) fn order_page<'a>(
         // After an exchange, the sum of the lines differs from the total of the order.
         let total = view_models::current_total(order, priced.as_ref());
         let info = ticket_info(&app, here, cached_event.as_deref());
+        let exclusion = if is_cancelled { None } else { exclusion::of_order(&app, order, zone).await };
         let view = Order {
             order: order.order.to_string(),
             show,
@@ -330,6 +331,7 @@ pub(super) fn order_page<'a>(
             done: feedback.done,
             directions: info.directions,
             remaining_turn,
+            exclusion,
         };
         // Reload until the pass codes are available, or until a concurrent payment has finished.
         let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())

@@ -108,6 +108,7 @@ pub(super) async fn view(
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
         ticket: ticket.map(|ticket| ticket.id().to_string()),
+        reference: any_ticket.and_then(|ticket| ticket.id().reference()),
         draw: status.method() == Method::Draw,
         lots_until: status.sale.lots_until().map(|at| context.moment(at)),
         lots: if place.is_none() { lottery_window(context) } else { None },

@@ -8,7 +8,7 @@ use super::buyer_status::{bought, order_to_pay};
 use super::orders::order_path;
 use super::sale_hints::{SaleHints, load_schedule};
 use super::waitlist_access::offer_ended_path_of;
-use super::{ballot, checkout, expired_hold, queue, room_queue, seats, tour};
+use super::{ballot, checkout, exclusion, expired_hold, queue, room_queue, seats, tour};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
@@ -29,7 +29,7 @@ use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{HoldId, ShowtimeId};
 use vestibule_web::PageView;
-use vestibule_web::views::{CanceledPage, Checkout, Loss, Notice, QueuePage, Seats};
+use vestibule_web::views::{CanceledPage, Checkout, ExcludedPage, Loss, Notice, QueuePage, Seats};
 
 /// Refresh interval of a page that shows a stale status and has no interval of its own.
 const STALE_REFRESH_SECS: u32 = 10;
@@ -42,9 +42,9 @@ enum Step {
 }
 
 /// A form that was refused, and why.
-pub(super) struct FormRefusal<'a> {
-    pub(super) problem: Problem,
-    pub(super) form: &'a Form,
+pub(crate) struct FormRefusal<'a> {
+    pub(crate) problem: Problem,
+    pub(crate) form: &'a Form,
 }
 
 /// `GET /showtimes/{id}`. With `?code=`, stores the access code in a cookie and redirects to the URL without it,
@@ -73,7 +73,7 @@ pub(super) async fn render_checkout(id: ShowtimeId, visit: Visit) -> Result<Resp
 
 /// Shows the page again after a rejected form, with the entered values and the reason. Redirects a visitor who has not
 /// passed the entry gate to that gate.
-pub(super) async fn render_form_error(
+pub(crate) async fn render_form_error(
     id: ShowtimeId,
     mut visit: Visit,
     query: &Query,
@@ -180,6 +180,13 @@ fn render_page<'a>(
         visit.frame.tour = tour_view(&context.status);
         if !context.standing.orders.is_empty() {
             visit.remember_sale(id);
+        }
+        let refusal = refused.as_ref().map(|refused| &refused.problem);
+        if let Some(exclusion) = exclusion::of_visitor(&visit, &context, refusal).await {
+            let status = refusal.map_or(StatusCode::OK, Problem::status);
+            return visit
+                .render(status, ExcludedPage { show: context.show, exclusion }, FrameSettings::default())
+                .await;
         }
         if refused.is_none()
             && notice.is_none()

@@ -107,6 +107,7 @@ pub(super) async fn choose_date(
         show: context.show.clone(),
         pass_terms: terms_of_sale(&context.status),
         ticket: ticket.id().to_string(),
+        reference: ticket.id().reference(),
         session_left: ticket.session_expires_at.map(|at| secs_until(at, context.now)),
         until: distant_end(ticket, &context.status, context.now),
         allowance: tour_allowance(&context.status, &context.standing),

@@ -44,7 +44,8 @@ const CATEGORIES: [(&str, &str); 3] = [
         "orders",
         "refund transfer reversal sync cancel-order readdress link resend statement statement-undo resolve-payment \
          credits credits-return credits-dismiss credits-reopen credits-erase credits-delete \
-         complimentary void exchange counter-payment write-off undo-scan read-codes",
+         complimentary void exchange counter-payment write-off undo-scan read-codes \
+         exclude exclusion-undo readmit restore-turn export-entrants",
     ),
     (
         "events",

@@ -10,6 +10,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{AccessCodesThrottled, Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::buyer::queue_forms;
+use crate::pages::buyer::showtime::{FormRefusal, render_form_error};
 use crate::pages::shared::about::queue_with_changes;
 use crate::pages::shared::edits::Field;
 use crate::pages::shared::entry_requirements::{
@@ -252,6 +253,10 @@ pub(crate) async fn pass_gate(
         Ok(()) => visit.record_gate_passed(id).await?,
         Err(problem) if problem.code() == Code::NotEligible && form.has("invitation") && code.is_none() => {
             return render_entry(id, visit, form_with_error(&form, &[], ("invitation", "needed"))).await;
+        }
+        Err(problem) if problem.code() == Code::Excluded => {
+            return Box::pin(render_form_error(id, visit, &Query::default(), FormRefusal { problem, form: &form }))
+                .await;
         }
         Err(problem) if problem.code() == Code::AlreadyUsed && has_code => {
             return render_entry(id, visit, form_with_error(&form, &["invitation"], ("invitation", "code-in-use")))

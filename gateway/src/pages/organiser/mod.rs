@@ -4,6 +4,7 @@
 //! - Running a sale: `console` with its `sales_chart` and `readiness`, `seats` (blocked seats), `terms` (settings), `transfer_terms`
 //!   (bank transfer deadlines), `return_terms`, `resale` and `waitlist`.
 //! - Tours: `rounds` (their limit and rounds). Their dashboard is the `console` of a round, with `tour_stats` and `ballot`.
+//!   `review` finds and excludes touts, and supports buyers.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
 //! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions`, `receipts` and
@@ -50,6 +51,7 @@ mod refund_confirmation;
 pub(super) mod report;
 pub(super) mod resale;
 mod return_terms;
+pub(super) mod review;
 mod room_form;
 pub(super) mod rooms;
 mod round_cap;

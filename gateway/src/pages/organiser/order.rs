@@ -418,8 +418,10 @@ pub(super) fn render_order(
         }
         let keeps_readdressed_tickets = !app.ctx.level.supports(Feature::Reissue).await?;
         let total = current_total(&order, priced.as_ref());
+        let tour = if order.user.is_counter_customer() { None } else { order.showtime.tour() };
         let view = OrganiserOrder {
             order: id.to_string(),
+            tour: tour.map(|tour| tour.to_string()),
             email,
             address: contact_email(&order).to_owned(),
             name,

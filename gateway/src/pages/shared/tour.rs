@@ -74,6 +74,7 @@ fn build_tour_view(status: &Status) -> Option<Preserialised<TourView>> {
         tour: tour.tour.to_string(),
         is_round: status.view.showtime.is_round(),
         is_ballot: status.ballot().is_some(),
+        has_review: tour.has_review,
         limit: tour.limit.seats_max,
         is_sold_out: !dates.is_empty() && dates.iter().all(|date| date.is_sold_out),
         dates,

@@ -24,12 +24,16 @@ impl TrustedProxies {
         named.map(|text| network(text).ok_or_else(|| InvalidProxy(text.to_owned()))).collect::<Result<_, _>>().map(Self)
     }
 
-    fn contains(&self, address: IpAddr) -> bool {
+    pub(in crate::server) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(in crate::server) fn contains(&self, address: IpAddr) -> bool {
         self.0.iter().any(|network| network.contains(&address))
     }
 
     /// The rightmost address that is not a trusted proxy. `None` if there is none, or a proxy reported it as unknown.
-    pub(super) fn client_ip(&self, peer: IpAddr, headers: &HeaderMap) -> Option<IpAddr> {
+    pub(in crate::server) fn client_ip(&self, peer: IpAddr, headers: &HeaderMap) -> Option<IpAddr> {
         // Most requests of a gateway without proxies end here, before any header is looked up.
         if !self.contains(peer.to_canonical()) {
             return Some(peer.to_canonical());

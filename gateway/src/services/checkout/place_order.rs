@@ -8,7 +8,7 @@ use crate::common::validation;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::notifications::emails::to_language_code;
-use crate::services::payments::card_payments::payment_id;
+use crate::services::payments::card_payments::{Charge, payment_id};
 use crate::tokens::Caller;
 use vestibule_engine::{
     CreateOrder, HoldId, Money, OrderOption, OrderState, OrderView, PaymentId, PaymentOutcome, PlaceOrder, RequestId,
@@ -107,7 +107,7 @@ impl CheckoutService {
             return Ok(written);
         }
         let request = key.step("free").request_id(&*self.ctx.ids, order.user);
-        let paid = (PaymentOutcome::Succeeded, order.total);
-        self.payments.record_payment(order.order, payment_id(order.order, "free"), paid, request).await
+        let paid = Charge::without_card(PaymentOutcome::Succeeded, order.total);
+        self.payments.record_payment(order.showtime, order.order, payment_id(order.order, "free"), paid, request).await
     }
 }

@@ -17,7 +17,7 @@ const CAPACITY: usize = 100_000;
 /// Limits how long it takes to notice that a buyer left the queue on another device.
 const QUEUED_TTL: Duration = Duration::from_secs(60);
 
-/// The TTL for a buyer without a queue ticket.
+/// The TTL for a buyer who has no queue ticket, or whose place an exclusion may have ended.
 const NOT_QUEUED_TTL: Duration = Duration::from_secs(3);
 
 /// A buyer's queue ticket, holds and orders in one showtime.
@@ -48,6 +48,8 @@ pub(in crate::services) struct CachedBuyerState {
     pub(in crate::services) index: u64,
     pub(in crate::services) read_at: Instant,
     pub(in crate::services) at: Timestamp,
+    /// How many places the tour's exclusions had ended before the state was read, or fewer.
+    pub(in crate::services) excluded_places: u32,
 }
 
 impl Default for BuyerStateCache {
@@ -74,6 +76,8 @@ impl CachedBuyerState {
             }
             _ => false,
         };
-        waits && age < QUEUED_TTL
+        let may_be_excluded = status.tour().is_some_and(|tour| tour.excluded_places != self.excluded_places);
+        let ttl = if may_be_excluded { NOT_QUEUED_TTL } else { QUEUED_TTL };
+        waits && age < ttl
     }
 }

@@ -122,6 +122,9 @@ pub(in crate::services) struct SaleShift {
 pub(crate) struct TourPlan {
     pub(crate) limit: TourLimit,
     pub(crate) rounds: Vec<RoundPlan>,
+    /// Whether it collects signals and cards, by which staff find touts.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) has_review: bool,
 }
 
 /// The settings of a new round. Its draw secret is made when the round is, so that no job stores it.

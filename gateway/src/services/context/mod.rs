@@ -15,6 +15,7 @@ pub(super) mod settings;
 pub(super) mod settings_notes;
 mod showtime_settings;
 mod showtimes;
+pub(super) mod signal_keys;
 pub(super) mod tax_terms;
 mod ticket_keys;
 pub(super) mod user_orders;

@@ -220,6 +220,7 @@ pub(in crate::services) fn note_round(before: &RoundSettings, after: &RoundSetti
                 RoundValue::BallotTurn(it) => values.add("ballot-turn", it),
                 RoundValue::TourSeatsMax(it) => values.add("per-buyer", it),
                 RoundValue::TourCountsAddresses(it) => values.add("limit-by-address", it),
+                RoundValue::TourHasReview(it) => values.add("review", it),
                 RoundValue::Cap(it) => values.add(
                     "cap",
                     it.map(|cap| match cap {

@@ -9,14 +9,16 @@ use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
+use futures::FutureExt;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
     BoughtView, GetHold, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView,
-    Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardCommand, Transaction, order_part,
+    Outcome, PaymentId, PaymentOutcome, RecordCardPayment, RecordPayment, Refusal, RequestId, ShardCommand, ShowtimeId,
+    Transaction, order_part,
 };
-use vestibule_payments::{Account, BeginOutcome, BeginRequest, ProviderError, Status};
+use vestibule_payments::{Account, BeginOutcome, BeginRequest, CardFingerprint, ProviderError, Status};
 
 /// The initial and maximum backoff for retrying a payment whose outcome is unknown.
 const RETRY_BACKOFF_MIN: Duration = Duration::from_secs(1);
@@ -28,6 +30,20 @@ pub(crate) struct CardPaymentResult {
     pub(crate) payment: PaymentId,
     pub(crate) outcome: PaymentOutcome,
     pub(crate) order_with_showtime: OrderWithShowtime,
+}
+
+/// How a payment ended at its provider.
+pub(in crate::services) struct Charge {
+    pub(super) outcome: PaymentOutcome,
+    pub(super) amount: Money,
+    /// Only a success has one.
+    pub(super) fingerprint: Option<CardFingerprint>,
+}
+
+impl Charge {
+    pub(in crate::services) const fn without_card(outcome: PaymentOutcome, amount: Money) -> Self {
+        Self { outcome, amount, fingerprint: None }
+    }
 }
 
 impl PaymentService {
@@ -45,11 +61,12 @@ impl PaymentService {
     ) -> Result<WriteResult<CardPaymentResult>, ServiceError> {
         let payment = payment_id(id, key.required()?);
         let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
-        let outcome = self.card_outcome(&order, payment, card).await?;
+        let charge = self.card_outcome(&order, payment, card).await?;
+        let outcome = charge.outcome;
 
         let request = key.request_id(&*self.ctx.ids, caller.user);
         let WriteResult { value: order, replayed, index } =
-            self.record_payment(id, payment, (outcome, order.total), request).await?;
+            self.record_payment(order.showtime, id, payment, charge, request).await?;
         let is_purchase = outcome == PaymentOutcome::Succeeded && order.state == OrderState::Completed;
         let order_with_showtime = self.ctx.with_showtime(order, name).await?;
         if is_purchase && !replayed {
@@ -64,19 +81,20 @@ impl PaymentService {
         order: &OrderView,
         payment: PaymentId,
         card: &str,
-    ) -> Result<PaymentOutcome, ServiceError> {
+    ) -> Result<Charge, ServiceError> {
         let is_known = order.payments.iter().any(|known| known.payment == payment);
         let charged = if order.state != OrderState::PendingPayment && !is_known {
             Err(Refusal::WrongOrderState { state: order.state }.into())
         } else if order.total.amount == 0 {
-            Ok(PaymentOutcome::Succeeded)
+            Ok(Charge::without_card(PaymentOutcome::Succeeded, order.total))
         } else {
             self.charge_card(order, payment, card, is_known).await
         };
         match charged {
             // The order does not list every payment, so the engine may know this one although it was refused now.
             Err(refusal) if !refusal.is_server_error() && !is_known => {
-                earlier_outcome(&self.ctx.cluster, order.order, payment).await?.ok_or(refusal)
+                let outcome = earlier_outcome(&self.ctx.cluster, order.order, payment).await?.ok_or(refusal)?;
+                Ok(Charge::without_card(outcome, order.total))
             }
             charged => charged,
         }
@@ -90,7 +108,7 @@ impl PaymentService {
         payment: PaymentId,
         card: &str,
         is_known: bool,
-    ) -> Result<PaymentOutcome, ServiceError> {
+    ) -> Result<Charge, ServiceError> {
         let organisation = self.ctx.cache.showtime(order.showtime).await?.info.organisation;
         let account = self.payment_account(organisation).ok_or(ServiceError::NoPaymentProvider)?;
         if !account.provider.abilities().takes_tokens {
@@ -100,6 +118,7 @@ impl PaymentService {
             self.begin_payment(order, payment, &account).await?;
         }
         let id = order.order;
+        let showtime = order.showtime;
         let amount = order.total;
         let service = Arc::clone(self);
         let begin = BeginRequest {
@@ -116,8 +135,10 @@ impl PaymentService {
         };
         let mut charging = Box::pin(async move {
             match service.await_provider(&account, PROVIDER_CALL_MAX, account.provider.begin(&begin)).await {
-                Ok(BeginOutcome::Over(Status::Paid { .. })) => Ok(PaymentOutcome::Succeeded),
-                Ok(BeginOutcome::Over(Status::Failed)) => Ok(PaymentOutcome::Failed),
+                Ok(BeginOutcome::Over(Status::Paid { fingerprint, .. })) => {
+                    Ok(Charge { outcome: PaymentOutcome::Succeeded, amount, fingerprint })
+                }
+                Ok(BeginOutcome::Over(Status::Failed)) => Ok(Charge::without_card(PaymentOutcome::Failed, amount)),
                 Err(ProviderError::UnknownCard) => Err(ServiceError::UnknownCard),
                 Ok(_) | Err(_) => Err(ServiceError::ProviderTimeout),
             }
@@ -125,29 +146,41 @@ impl PaymentService {
         let Ok(charged) = tokio::time::timeout(self.ctx.config.provider_timeout(), &mut charging).await else {
             let service = Arc::clone(self);
             self.spawn_payment_task(async move {
-                if let Ok(outcome) = charging.await {
+                if let Ok(charge) = charging.await {
                     // If this fails, the reconciler polls the provider.
                     let _ =
-                        service.record_payment(id, payment, (outcome, amount), RequestId(service.ctx.ids.draw())).await;
+                        service.record_payment(showtime, id, payment, charge, RequestId(service.ctx.ids.draw())).await;
                 }
             });
             return Err(ServiceError::ProviderTimeout);
         };
-        if charged == Err(ServiceError::UnknownCard) && !is_known {
+        if matches!(charged, Err(ServiceError::UnknownCard)) && !is_known {
             self.give_up_payment(id, payment).await?;
         }
         charged
     }
 
-    /// Records a payment's outcome in the engine.
+    /// Records a payment's outcome in the engine, with a hash of its card if the tour of `showtime` has review on.
     pub(in crate::services) async fn record_payment(
         &self,
+        showtime: ShowtimeId,
         order: OrderId,
         payment: PaymentId,
-        (outcome, amount): (PaymentOutcome, Money),
+        Charge { outcome, amount, fingerprint }: Charge,
         request: RequestId,
     ) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
-        let record = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
+        let payment = RecordPayment { order, payment, outcome, amount };
+        // Boxed, so that this future does not enlarge the future of every payment.
+        let record = if let Some(fingerprint) = fingerprint
+            && let Some(key) = self.signal_keys.of_sale(showtime).boxed().await
+        {
+            ShardCommand::RecordCardPayment(Box::new(RecordCardPayment {
+                payment,
+                card: key.card(fingerprint.expose()),
+            }))
+        } else {
+            ShardCommand::RecordPayment(payment)
+        };
         let written = self
             .ctx
             .cluster

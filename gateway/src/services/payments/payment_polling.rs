@@ -1,6 +1,7 @@
 //! Polls a provider for a payment's status and records it. Returning buyers, provider webhooks and the reconciler all
 //! use this path, so ordering and duplicates do not matter.
 
+use super::card_payments::Charge;
 use super::provider_state::PollTrigger;
 use super::providers::provider_payment;
 use super::service::PaymentService;
@@ -72,18 +73,19 @@ impl PaymentService {
         };
 
         let note = NoteTransaction { order, id, reference: payment.reference.clone(), ..NoteTransaction::default() };
-        let record = async |outcome, amount| {
-            self.record_payment(order, id, (outcome, amount), RequestId(self.ctx.ids.draw())).await?;
+        let record = async |charge: Charge| {
+            let outcome = charge.outcome;
+            self.record_payment(view.order.showtime, order, id, charge, RequestId(self.ctx.ids.draw())).await?;
             Ok::<_, ServiceError>(Some(ReconcileOutcome::of_charge(outcome)))
         };
         let state = match status {
-            Ok(Status::Paid { amount, charge }) => {
+            Ok(Status::Paid { amount, charge, fingerprint }) => {
                 self.providers.remember_references(order, [&charge]);
                 // Store the charge id first, because a recorded payment is never polled again.
                 if known.is_some() && charge != payment.charge {
                     self.update_transaction(NoteTransaction { charge, ..note }).await?;
                 }
-                let recorded = record(PaymentOutcome::Succeeded, amount).await?;
+                let recorded = record(Charge { outcome: PaymentOutcome::Succeeded, amount, fingerprint }).await?;
                 let is_late =
                     has_page && known.is_some_and(|it| self.ctx.clock.now() >= it.begun_at + FOUND_LATE_AFTER);
                 if let Some(account) = account.filter(|_| is_late)
@@ -94,7 +96,7 @@ impl PaymentService {
                 }
                 return Ok(recorded);
             }
-            Ok(Status::Failed) => return record(PaymentOutcome::Failed, payment.amount).await,
+            Ok(Status::Failed) => return record(Charge::without_card(PaymentOutcome::Failed, payment.amount)).await,
             Ok(Status::Expired) => TransactionState::Ended,
             Ok(Status::Open) => TransactionState::Open,
             Ok(Status::Pending) => TransactionState::Pending,

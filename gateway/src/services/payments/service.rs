@@ -3,6 +3,7 @@
 use super::provider_state::PaymentProviderState;
 use super::restore_state::RestoreState;
 use crate::services::context::Context;
+use crate::services::context::signal_keys::SignalKeys;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
@@ -15,6 +16,7 @@ pub(crate) struct PaymentService {
     /// Limits concurrent background payment tasks.
     pub(super) payment_task_permits: Arc<Semaphore>,
     pub(super) providers: PaymentProviderState,
+    pub(super) signal_keys: SignalKeys,
     pub(crate) restore: RestoreState,
 }
 
@@ -24,6 +26,7 @@ impl PaymentService {
             ctx: Arc::clone(ctx),
             payment_task_permits: Arc::new(Semaphore::new(PAYMENT_TASKS_MAX)),
             providers: PaymentProviderState::default(),
+            signal_keys: SignalKeys::new(ctx),
             restore: RestoreState::new(ctx),
         })
     }

@@ -9,7 +9,7 @@ use crate::tokens::{Caller, Grant, PlaceGrant};
 use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_engine::{
-    ClaimAdmission, ExtendSession, GetTicket, JoinQueue, KeepsPlace, LeaveQueue, Millis, Outcome, QueueId, SaleStatus,
+    ClaimAdmission, ExtendSession, GetTicket, KeepsPlace, LeaveQueue, Millis, Outcome, QueueId, SaleStatus,
     ShardCommand, ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
 };
 
@@ -38,7 +38,7 @@ impl QueueService {
             // An account or a shop may qualify the buyer for a restricted sale.
             self.qualify_and_join(caller, showtime, key).boxed().await?
         } else {
-            let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
+            let command = self.signals.join_command(caller, showtime, user, None).await;
             let request = key.request_id(&*self.ctx.ids, user);
             self.ctx.cluster.shard(showtime.group(), request, command).await?
         };

@@ -58,11 +58,9 @@ impl QueueService {
                 let state = Arc::new(state);
                 let read_at = Instant::now();
                 let at = self.ctx.clock.now();
-                self.ctx
-                    .buyer_states
-                    .0
-                    .lock()
-                    .put(key, CachedBuyerState { state: Arc::clone(&state), index, read_at, at });
+                let excluded_places = status.tour().map_or(0, |tour| tour.excluded_places);
+                let cached = CachedBuyerState { state: Arc::clone(&state), index, read_at, at, excluded_places };
+                self.ctx.buyer_states.0.lock().put(key, cached);
                 state
             }
         };
@@ -94,7 +92,7 @@ impl QueueService {
         if self.ctx.cache.ticket_log_index(ticket.id()) <= index {
             self.ctx.buyer_states.0.lock().get_or_insert((ticket.queue.showtime(), ticket.user), || {
                 let state = Arc::new(BuyerState { ticket: Some(ticket), ..BuyerState::default() });
-                CachedBuyerState { state, index, read_at: Instant::now(), at }
+                CachedBuyerState { state, index, read_at: Instant::now(), at, excluded_places: 0 }
             });
         }
     }

@@ -191,7 +191,7 @@ impl QueueService {
         Ok(())
     }
 
-    /// Passes the gate with the caller's account and joins the queue, in one command. Guests send `JoinQueue` instead.
+    /// Passes the gate with the caller's account and joins the queue, in one command. Guests only join.
     pub(super) async fn qualify_and_join(
         &self,
         caller: Caller,
@@ -233,7 +233,7 @@ impl QueueService {
             }
             self.code_attempts.count((user, sale_key(showtime)), code).map_err(ServiceError::AccessCodesThrottled)?;
         }
-        let attempt = GateAttempt { showtime, user, has_worked, codes: &codes, join_key };
+        let attempt = GateAttempt { caller, showtime, user, has_worked, codes: &codes, join_key };
         let (account, session) = match caller.via {
             AuthSource::Session(account, session) => (account, session),
             AuthSource::Shop(organisation) => {
@@ -288,18 +288,23 @@ impl QueueService {
         credentials: &Credentials,
         code: Option<Fingerprint>,
     ) -> Result<Applied, ServiceError> {
-        let &GateAttempt { showtime, user, has_worked, join_key, .. } = attempt;
+        let &GateAttempt { caller, showtime, user, has_worked, join_key, .. } = attempt;
         let credentials = Credentials { code, has_worked, ..credentials.clone() };
         // Refusals are replayed by request id, so different credentials must yield a different id.
         let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
         let request = join_key.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ctx.ids, user);
-        let command = IdentityCommand::Qualify { showtime, user, credentials, joins: join_key.is_some() };
-        Ok(self.ctx.cluster.shard(showtime.group(), request, ShardCommand::Identity(Box::new(command))).await?)
+        let command = if join_key.is_some() {
+            self.signals.join_command(caller, showtime, user, Some(credentials)).await
+        } else {
+            ShardCommand::Identity(Box::new(IdentityCommand::Qualify { showtime, user, credentials, joins: false }))
+        };
+        Ok(self.ctx.cluster.shard(showtime.group(), request, command).await?)
     }
 }
 
 /// One attempt to pass a sale's gate.
 struct GateAttempt<'a> {
+    caller: Caller,
     showtime: ShowtimeId,
     user: UserId,
     has_worked: bool,

@@ -9,6 +9,7 @@ pub(super) mod code_list;
 pub(super) mod draw;
 pub(super) mod entry_gate;
 mod join_batching;
+mod join_signals;
 mod presence;
 pub(super) mod queue_contacts;
 mod service;

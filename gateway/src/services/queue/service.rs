@@ -1,6 +1,7 @@
 //! The state and dependencies of [`QueueService`].
 
 use super::join_batching::JoinBatching;
+use super::join_signals::JoinSignals;
 use crate::common::code_attempts::CodeAttempts;
 use crate::common::ttl_cache::TtlCache;
 use crate::presence::Presence;
@@ -17,6 +18,7 @@ pub(crate) struct QueueService {
     pub(super) sessions: Arc<SessionService>,
     pub(crate) presence: Arc<Presence>,
     pub(super) joins: JoinBatching,
+    pub(super) signals: JoinSignals,
     pub(super) gates: TtlCache<ShowtimeId, GateView>,
     pub(super) code_attempts: CodeAttempts<(UserId, ShowtimeId)>,
     pub(super) waitlists: TtlCache<ShowtimeId, WaitlistAvailability>,
@@ -42,6 +44,7 @@ impl QueueService {
             sessions: Arc::clone(sessions),
             presence: Arc::default(),
             joins: JoinBatching::default(),
+            signals: JoinSignals::new(ctx, sessions),
             gates: TtlCache::new(1_024),
             code_attempts: CodeAttempts::default(),
             waitlists: TtlCache::new(1_024),

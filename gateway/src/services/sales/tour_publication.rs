@@ -70,6 +70,9 @@ impl TourPlan {
         if !caps.is_empty() && !ctx.level.supports(Feature::RoundCaps).await? {
             return Err(CallError::Upgrading.into());
         }
+        if self.has_review && !ctx.level.supports(Feature::Review).await? {
+            return Err(CallError::Upgrading.into());
+        }
         Ok(())
     }
 
@@ -85,8 +88,14 @@ impl TourPlan {
     /// Creates the tour and its rounds in their shard. Idempotent.
     pub(super) async fn create(&self, ctx: &Context, tour: TourId, owner: OrganisationId) -> Result<(), ServiceError> {
         let rounds = self.rounds.iter().map(|round| round.with_secret(generate_draw_secret(ctx))).collect();
-        let create = ChangeTour { tour, change: TourChange::create(owner, self.limit, rounds) };
-        ctx.cluster.shard_idempotent(tour.group(), ShardCommand::ChangeTour(Box::new(create))).await?.outcome()?;
+        let mut changes = vec![TourChange::create(owner, self.limit, rounds)];
+        if self.has_review {
+            changes.push(TourChange::SetReview(true));
+        }
+        for change in changes {
+            let command = ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change }));
+            ctx.cluster.shard_idempotent(tour.group(), command).await?.outcome()?;
+        }
         (0..).zip(&self.rounds).for_each(|(index, _)| ctx.cache.record_created(tour.round(index)));
         Ok(())
     }

@@ -111,6 +111,7 @@ impl SessionService {
                     is_provisional: account.ends_at().is_some(),
                     credentials: Credentials { address, logins: account.logins.clone(), ..Credentials::default() },
                     inbox: account.confirmed().map(AddressKey::of_inbox),
+                    mail_domain: account.confirmed().and_then(|email| Some(email.rsplit_once('@')?.1.into())),
                 })
             }))
         };

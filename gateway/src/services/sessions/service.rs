@@ -25,6 +25,8 @@ pub(in crate::services) struct CachedSession {
     pub(in crate::services) credentials: Credentials,
     /// The confirmed address, as sales from level 6 tell people apart.
     pub(in crate::services) inbox: Option<AddressKey>,
+    /// The domain of the confirmed address.
+    pub(in crate::services) mail_domain: Option<Arc<str>>,
 }
 
 /// An organisation, and optionally one of its members or API keys.

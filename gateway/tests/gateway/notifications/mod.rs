@@ -1,6 +1,7 @@
 //! Tests of `services/notifications`, through the API and the pages.
 
 mod emails;
+mod exclusions;
 mod flow_control;
 mod mail_limits;
 mod payment_emails;

@@ -120,6 +120,26 @@ async fn dashboard_emails_the_entrants_and_keeps_a_refused_message() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn staff_list_and_export_the_entrants() {
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world.another_gateway().with_public_url(ORIGIN);
+    let (tour, _) = with_entrants(&fixture, world).await;
+    let root = format!("/organiser/tours/{}", tour.id);
+    let list = format!("{root}/rounds/{}/entrants", tour.rounds[0]);
+    let mut staff = signed_in(world, ORGANISATION).await;
+    for page in [format!("/organiser{}", round_path(&tour)), format!("{root}/support"), root] {
+        assert_eq!(staff.open(&page).await.link(&list), list, "{page}");
+    }
+    assert_contains_all(&staff.open(&list).await.html, &ENTRANTS);
+
+    let file = staff.submit(&format!("{list}/export"), &[]).await;
+    assert!(file.headers["content-type"].to_str().unwrap().starts_with("text/csv"));
+    assert_eq!(file.html.lines().count(), 1 + ENTRANTS.len());
+    assert_contains_all(&file.html, &ENTRANTS);
+    assert!(staff.open("/organiser/log").await.contains("Exported a ballot’s entrants"));
+}
+
+#[tokio::test(start_paused = true)]
 async fn announcement_reaches_the_ballot_and_not_the_general_sale() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world.another_gateway().with_public_url(ORIGIN);

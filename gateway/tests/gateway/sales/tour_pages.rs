@@ -129,6 +129,27 @@ async fn review_step_publishes_a_tour_with_two_rounds() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn looking_for_touts_makes_a_tour_and_keeps_the_limit_of_each_date() {
+    let two_dates = json!(["2026-12-20T19:30:00Z", "2026-12-21T19:30:00Z"]);
+    for (starts, total_limit) in [(json!("2026-12-20T19:30:00Z"), json!(4)), (two_dates, Value::Null)] {
+        let world = World::new().with_public_url(ORIGIN);
+        let (mut staff, publish) = review(&world, starts).await;
+        assert!(staff.page.contains("Look for touts"));
+        assert!(staff.page.controls(&publish).iter().all(|(name, _)| name != "review"), "it is not ticked");
+        staff.submit(&publish, &[("review", "1")]).await.expect(200, "console");
+        let tour = linked_tour(&world, &staff).await;
+        assert_eq!([&tour["review"], &tour["maxSeatsPerBuyer"]], [&json!(true), &total_limit]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn looking_for_touts_is_not_offered_before_an_upgrade_is_finished() {
+    let world = World::at_level(6).with_public_url(ORIGIN);
+    let (staff, _) = review(&world, json!("2026-12-20T19:30:00Z")).await;
+    assert!(staff.page.contains(r#"name="presale""#) && !staff.page.contains("Look for touts"));
+}
+
+#[tokio::test(start_paused = true)]
 async fn general_sale_can_get_another_joining_time_and_public_randomness_after_publishing() {
     let world = World::new().with_public_url(ORIGIN);
     let (mut staff, publish) = review(&world, json!("2026-12-20T19:30:00Z")).await;

@@ -14,6 +14,9 @@ pub struct Browser<'a> {
     /// The current URL path.
     pub path: String,
     pub page: Page,
+    /// The IP address from which it connects.
+    address: Option<String>,
+    extra_headers: Vec<(String, String)>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -25,12 +28,38 @@ pub struct Page {
 
 impl<'a> Browser<'a> {
     pub fn new(world: &'a World) -> Self {
-        Self { world, cookies: BTreeMap::new(), path: String::new(), page: Page::default() }
+        Self {
+            world,
+            cookies: BTreeMap::new(),
+            path: String::new(),
+            page: Page::default(),
+            address: None,
+            extra_headers: Vec::new(),
+        }
+    }
+
+    /// Sends every request from this IP address.
+    #[allow(clippy::wrong_self_convention, reason = "it names the sender, like `Call::from`")]
+    pub fn from_address(self, address: &str) -> Self {
+        Self { address: Some(address.to_owned()), ..self }
+    }
+
+    /// Adds a header to every request, as a proxy would.
+    pub fn with_header(mut self, name: &str, value: &str) -> Self {
+        self.extra_headers.push((name.to_owned(), value.to_owned()));
+        self
     }
 
     /// Copies this browser and connects it to another gateway.
     pub fn at(&self, world: &'a World) -> Self {
-        Self { world, cookies: self.cookies.clone(), path: self.path.clone(), page: self.page.clone() }
+        Self {
+            world,
+            cookies: self.cookies.clone(),
+            path: self.path.clone(),
+            page: self.page.clone(),
+            address: self.address.clone(),
+            extra_headers: self.extra_headers.clone(),
+        }
     }
 
     /// Opens a URL and follows redirects.
@@ -97,6 +126,12 @@ impl<'a> Browser<'a> {
     pub async fn send_once(&mut self, method: &str, path: &str, body: String) -> Page {
         let cookies: Vec<String> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         let mut call = self.world.plain(method, path).header("accept", "text/html,application/xhtml+xml,*/*;q=0.8");
+        if let Some(address) = &self.address {
+            call = call.from(address);
+        }
+        for (name, value) in &self.extra_headers {
+            call = call.header(name, value);
+        }
         if !cookies.is_empty() {
             call = call.header("cookie", &cookies.join("; "));
         }

@@ -27,6 +27,7 @@ impl World {
     pub fn with_protocol(self, routes: fn(&Dispatcher) -> Router, render: fn(&str, Option<u32>) -> Response) -> Self {
         let api = self.gateway.clone();
         let dispatcher = Dispatcher::new(self.router, move || api.open_stream());
+        let dispatcher = dispatcher.with_label_header(self.gateway.review_label_header());
         let gateway = self.gateway.with_protocol(routes(&dispatcher), render);
         Self { router: gateway.router(), gateway, ..self }
     }

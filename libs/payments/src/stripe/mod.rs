@@ -10,12 +10,15 @@ mod webhooks;
 use crate::api_client::{self, ApiClient, Call, Transport};
 use crate::rate_limit::{Limits, RateLimiter};
 use crate::{
-    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Movements, Payment, Provider,
-    ProviderError, ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, TakenPayment, WebhookDetails,
-    WebhookEvent,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, CardFingerprint, Cause, InvalidWebhook, Movements, Payment,
+    Provider, ProviderError, ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, TakenPayment,
+    WebhookDetails, WebhookEvent,
 };
+use parking_lot::Mutex;
 use serde::Deserialize;
 use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_engine::{OrganisationId, PaymentId, Timestamp};
 
 /// The version of Stripe's API that this code was written for.
@@ -45,6 +48,8 @@ const SESSION_SECS: u64 = 60 * 60;
 /// The page size for list requests. Each dispute includes up to 150,000 characters of evidence.
 const PAGE_LEN: u32 = 10;
 const PAGES_MAX: usize = 20;
+/// How long status queries leave out the charge after Stripe has refused to show one.
+const CHARGES_RETRY_AFTER: Duration = Duration::from_secs(10 * 60);
 
 /// One account at Stripe.
 pub(crate) struct Stripe {
@@ -53,6 +58,8 @@ pub(crate) struct Stripe {
     is_test: bool,
     /// Whether the API version is known to have Managed Payments. Stripe refuses unknown parameters.
     has_managed_payments: bool,
+    /// When the key last turned out to lack the permission to read charges.
+    charges_refused_at: Mutex<Option<Instant>>,
 }
 
 #[derive(Deserialize)]
@@ -128,7 +135,13 @@ impl Stripe {
         let headers = api_client::headers(key, &others)?;
         let limiter = RateLimiter::new(limits);
         let wire = ApiClient { transport, base: base.to_owned(), headers, limiter, reason: error_reason };
-        Ok(Self { api: wire, secrets, is_test: is_test_key(key), has_managed_payments: version >= VERSION })
+        Ok(Self {
+            api: wire,
+            secrets,
+            is_test: is_test_key(key),
+            has_managed_payments: version >= VERSION,
+            charges_refused_at: Mutex::default(),
+        })
     }
 
     async fn create_payment(
@@ -176,6 +189,33 @@ impl Stripe {
         api_client::checkout_redirect(session.id, session.url)
     }
 
+    /// Reads a session with its payment intent and its charge. Only the card's fingerprint needs the charge, so a key that
+    /// may not read it must not stop payments.
+    async fn get_session(&self, reference: &str) -> Result<Session, ProviderError> {
+        let is_recent = |at: Instant| at.elapsed() < CHARGES_RETRY_AFTER;
+        let get = |expand: &str| {
+            let path = format!("/v1/checkout/sessions/{reference}?{}", form(&[("expand[]", expand)]));
+            self.api.request::<Session>(Call::get("status", path))
+        };
+        if self.charges_refused_at.lock().is_some_and(is_recent) {
+            return get("payment_intent").await;
+        }
+        match get("payment_intent.latest_charge").await {
+            Err(ProviderError::BadKey(reason)) if reason.starts_with("403") => {
+                let session = get("payment_intent").await?;
+                if !self.charges_refused_at.lock().replace(Instant::now()).is_some_and(is_recent) {
+                    tracing::warn!(
+                        event = "provider_cards_unreadable",
+                        reason,
+                        "the Stripe key may not read charges, so review cannot see or bar cards"
+                    );
+                }
+                Ok(session)
+            }
+            session => session,
+        }
+    }
+
     async fn list(&self, what: &'static str, charge: &str) -> Result<Vec<RefundOrDispute>, ProviderError> {
         let mut all: Vec<RefundOrDispute> = Vec::new();
         for _ in 0..PAGES_MAX {
@@ -198,7 +238,9 @@ impl Session {
         Ok(match (&*self.status, &*self.payment_status) {
             (_, "paid") => {
                 let charge = intent.as_str().or(intent["id"].as_str()).unwrap_or_default().to_owned();
-                Status::Paid { amount: amounts::from_stripe(self.amount_total, &self.currency)?, charge }
+                let card = &intent["latest_charge"]["payment_method_details"]["card"];
+                let fingerprint = card["fingerprint"].as_str().and_then(CardFingerprint::new);
+                Status::Paid { amount: amounts::from_stripe(self.amount_total, &self.currency)?, charge, fingerprint }
             }
             ("open", _) => Status::Open,
             ("expired", _) => Status::Expired,
@@ -292,9 +334,7 @@ impl Provider for Stripe {
             if payment.reference.is_empty() {
                 return Ok(Status::Unknown);
             }
-            let path =
-                format!("/v1/checkout/sessions/{}?{}", payment.reference, form(&[("expand[]", "payment_intent")]));
-            self.api.request::<Session>(Call::get("status", path)).await?.status()
+            self.get_session(&payment.reference).await?.status()
         })
     }
 

@@ -78,7 +78,7 @@ fn created_at(object: &Value) -> Timestamp {
 fn taken(object: &Value) -> Result<Option<TakenPayment>, ProviderError> {
     let Some(order) = id_in(&object["client_reference_id"]) else { return Ok(None) };
     let session: Session = parse(object)?;
-    let Status::Paid { amount, charge } = session.status()? else { return Ok(None) };
+    let Status::Paid { amount, charge, .. } = session.status()? else { return Ok(None) };
     let organisation = id_in(&object["metadata"]["organisation"]);
     Ok(Some(TakenPayment { charge, organisation, ..TakenPayment::new(session.id, order, amount, created_at(object)) }))
 }

@@ -3,7 +3,7 @@
 
 use super::{QueueModel, is_inside};
 use std::collections::BTreeMap;
-use vestibule_engine::{Event, EventRecord, Millis, QueueState, TicketNumber, TicketState, Timestamp};
+use vestibule_engine::{Event, EventRecord, Millis, QueueState, TicketNumber, Timestamp};
 
 pub(super) struct Ballot {
     pub(super) turn: Millis,
@@ -34,11 +34,20 @@ impl QueueModel {
                 .collect()
         };
         match record.event {
-            Event::QueueAdmitted { .. } if live > 1 && live * ballot.limit > free => {
+            Event::QueueAdmitted { .. } | Event::QueueRecalled { .. } if live > 1 && live * ballot.limit > free => {
                 Err(format!("{live} winners may each buy {} seats, but only {free} are free", ballot.limit))
             }
-            Event::QueueAdmitted { claim_by, .. } if claim_by != record.at + ballot.turn => {
+            Event::QueueAdmitted { claim_by, .. } | Event::QueueRecalled { claim_by, .. }
+                if claim_by != record.at + ballot.turn =>
+            {
                 Err(format!("a turn of {:?} lasts until {claim_by:?}", ballot.turn))
+            }
+            Event::QueueRecalled { ref tickets, .. } => {
+                // A winner whose turn was given back needs another invitation.
+                if let Some(ballot) = &mut self.ballot {
+                    ballot.sent_at.retain(|number, _| !tickets.contains(number));
+                }
+                Ok(())
             }
             Event::QueueJoined { .. } | Event::QueueReturned { .. } if self.state != QueueState::Prequeue => {
                 Err("the ballot took an entry after its draw".to_owned())
@@ -56,11 +65,8 @@ impl QueueModel {
                 }
             }
             Event::ClaimsExtended { from, to, claim_by } => {
-                for number in numbers(from, to) {
-                    let ticket = self.ticket(number)?;
-                    if ticket.state == TicketState::Called {
-                        ticket.until = claim_by;
-                    }
+                for number in self.called_at(from, to) {
+                    self.ticket(number)?.until = claim_by;
                 }
                 Ok(())
             }

@@ -7,7 +7,7 @@ use super::supply::{SeatStage, Tour};
 use crate::checkers::{accepted_command, entered_waitlist, joined_waitlist};
 use crate::moment::Moment;
 use crate::player::CommandResult;
-use vestibule_engine::{Event, OfferId, QueueState, ShardCommand, ShowtimeId, TicketNumber, TicketState, UserId};
+use vestibule_engine::{Event, OfferId, QueueState, ShardCommand, ShowtimeId, TicketState, UserId};
 
 impl Entry {
     fn waits_for_the_same(&self, offered: &Self) -> bool {
@@ -44,10 +44,9 @@ impl Lines {
     }
 
     fn unused_place(&self, ranks: &Ranks, round: ShowtimeId, user: UserId) -> Option<Place> {
-        let tickets = &self.lines[&round].tickets;
-        let index = tickets.iter().rposition(|ticket| ticket.user == user)?;
-        let place = (round, TicketNumber(index as u64 + 1));
-        let is_over = matches!(tickets[index].state, TicketState::Left | TicketState::Done);
+        let (number, ticket) = self.lines[&round].ticket_of(user)?;
+        let place = (round, number);
+        let is_over = matches!(ticket.state, TicketState::Left | TicketState::Done);
         (!is_over && !ranks.used.contains(&place)).then_some(place)
     }
 
@@ -91,7 +90,10 @@ impl Lines {
                 self.check_offer(ranks, id, entry)?;
                 let entry = ranks.entries.get_mut(&entry).ok_or("the entry is unknown")?;
                 entry.is_offered = true;
-                ranks.used.extend(entry.place);
+                // The buyer may have got another ticket since they entered. The offer uses up the one that counts now.
+                if let Some((round, _)) = entry.place {
+                    ranks.used.extend(self.lines[&round].current.get(&entry.request.user).map(|&it| (round, it)));
+                }
             }
             Event::WaitlistAccepted { entry, user } => {
                 ranks.entries.remove(&entry);

@@ -139,9 +139,12 @@ impl Recount<'_> {
             && self.winners().any(|(number, state)| Some(number) == ticket && state == TicketState::Shopping)
     }
 
-    /// The seats that the winners may still take.
+    /// The seats that the winners may still take. Those from before a turn was given back count once it is claimed.
     fn promised(&self) -> u64 {
-        let wanted = |(number, _)| {
+        let wanted = |(number, state)| {
+            if state == TicketState::Called {
+                return self.tour.limit;
+            }
             let is_theirs = |taker: &&Taker| taker.round == Some(self.first_round) && taker.ticket == Some(number);
             self.tour.limit.saturating_sub(self.tour.seats.values().filter(is_theirs).count() as u64)
         };

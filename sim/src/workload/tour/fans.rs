@@ -9,8 +9,8 @@ use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     AddressKey, ClaimAdmission, Contact, Credentials, EnterWaitlist, GetHold, GetTicket, GetWaitlist, HoldAnswer,
-    HoldSeats, HoldView, IdentityCommand, JoinWaitlist, LanguageCode, LeaveWaitlist, LineId, OfferId, Outcome,
-    PassHolder, PaymentId, PaymentOutcome, PlaceNamedOrder, PlaceOrder, RecordPayment, SeatChoice, SeatId,
+    HoldSeats, HoldView, IdentityCommand, JoinWaitlist, LanguageCode, LeaveWaitlist, LineId, OfferId, OrderView,
+    Outcome, PassHolder, PaymentId, PaymentOutcome, PlaceNamedOrder, PlaceOrder, RecordPayment, SeatChoice, SeatId,
     ShardCommand, ShowtimeId, TicketNumber, TicketState, TransferPass, UserId,
 };
 
@@ -29,7 +29,7 @@ fn join(showtime: ShowtimeId, user: UserId, credentials: Credentials) -> ShardCo
     ShardCommand::Identity(Box::new(IdentityCommand::Qualify { showtime, user, credentials, joins: true }))
 }
 
-fn entry_request(showtime: ShowtimeId, user: UserId, quantity: u32, email: &str) -> Box<EnterWaitlist> {
+pub(super) fn entry_request(showtime: ShowtimeId, user: UserId, quantity: u32, email: &str) -> Box<EnterWaitlist> {
     let request = JoinWaitlist { showtime, user, quantity, category: None, together: false };
     let email = Some(email.to_owned());
     let contact = Contact { language: LanguageCode::USUAL, email, phone: None, push: None, place_code: String::new() };
@@ -122,9 +122,12 @@ impl Tour {
     }
 
     /// Tries to enter a waitlist until it takes entries. Then orders the offer, declines it, or lets it expire.
-    async fn use_waitlist(&self, enter: ShardCommand, user: UserId, email: &str, dice: &mut Dice) {
+    pub(super) async fn use_waitlist(&self, enter: ShardCommand, user: UserId, email: &str, dice: &mut Dice) {
         let mut entry = None;
         for _ in 0..POLLS_MAX {
+            if self.is_over() {
+                break;
+            }
             sleep(dice.millis(150..=350)).await;
             let Some(entry) = entry else {
                 if let Some(Outcome::Waitlisted { entry: new, .. }) = self.send(enter.clone()).await {
@@ -151,7 +154,7 @@ impl Tour {
         self.send(ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user })).await;
     }
 
-    async fn wait_for_turn(
+    pub(super) async fn wait_for_turn(
         &self,
         showtime: ShowtimeId,
         user: UserId,
@@ -163,6 +166,9 @@ impl Tour {
         };
         let number = ticket.number;
         for _ in 0..POLLS_MAX {
+            if self.is_over() {
+                break;
+            }
             sleep(POLL_INTERVAL).await;
             let Some(Some(ticket)) = self.client.query(GetTicket { showtime, number }, true).await else { continue };
             match ticket.state {
@@ -198,15 +204,20 @@ impl Tour {
         }
     }
 
-    /// Orders a hold, and pays at once, too late or never.
-    async fn order(&self, hold: &HoldView, email: &str, dice: &mut Dice) -> Option<Outcome> {
+    pub(super) async fn place_order(&self, hold: &HoldView, email: &str, dice: &mut Dice) -> Option<Box<OrderView>> {
         let place = PlaceOrder { hold: hold.hold, user: hold.user, email: email.to_owned() };
         let place = match dice.percent(85) {
             true => ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: place, name: "Ann".to_owned() }),
             false => ShardCommand::PlaceOrder(place),
         };
         let Outcome::Ordered { order } = self.send(place).await? else { return None };
-        self.shop.unsettled_tour().orders.push(order.order);
+        self.shop.unsettled_tour(self.kind).orders.push(order.order);
+        Some(order)
+    }
+
+    /// Orders a hold, and pays at once, too late or never.
+    async fn order(&self, hold: &HoldView, email: &str, dice: &mut Dice) -> Option<Outcome> {
+        let order = self.place_order(hold, email, dice).await?;
         match dice.within(0..=9) {
             0 => return None,
             1..=5 => sleep(dice.millis(1_500..=4_000)).await,
@@ -216,9 +227,14 @@ impl Tour {
         let paid =
             RecordPayment { order: order.order, payment, outcome: PaymentOutcome::Succeeded, amount: order.total };
         self.send(ShardCommand::RecordPayment(paid)).await;
+        self.give_away(&order).await
+    }
+
+    /// Sends the first pass of an order to a friend.
+    pub(super) async fn give_away(&self, order: &OrderView) -> Option<Outcome> {
         let gift = TransferPass {
             order: order.order,
-            line_id: LineId::seat(*hold.places.seats.first()?),
+            line_id: LineId::seat(*order.places.seats.first()?),
             from: PassHolder::Buyer,
             email: "friend@example.org".to_owned(),
             language: LanguageCode::USUAL,

@@ -39,6 +39,7 @@ pub(super) fn payment(books: &Books, payment: &Payment) -> Value {
         _ => object[format!("{status}At")] = time(payment.changed_at).into(),
     }
     if payment.stage == Stage::Paid {
+        object["details"] = json!({"cardNumber": "4444", "cardFingerprint": payment.card});
         object["amountRefunded"] = money(payment, unreversed_total(&payment.refunds));
         object["amountRemaining"] = money(payment, payment.remaining());
     }

@@ -22,7 +22,7 @@ pub(crate) fn answer(books: &mut Books, call: &Call<'_>) -> Answer {
     let body = match (call.method.as_str(), &call.path[..]) {
         ("POST", ["v1", "checkout", "sessions"]) => create(books, form),
         ("GET", ["v1", "checkout", "sessions"]) => {
-            page(form, books.payments.iter().rev().map(|it| objects::session(books, it, false)).collect())
+            page(form, books.payments.iter().rev().map(|it| objects::session(books, it)).collect())
         }
         ("GET", ["v1", "checkout", "sessions", id]) => retrieve(books, form, id),
         ("POST", ["v1", "checkout", "sessions", id, "expire"]) => expire(books, form, id),
@@ -88,7 +88,7 @@ fn create(books: &mut Books, mut form: Form) -> Result<Value, Refusal> {
         ..Payment::default()
     };
     let index = books.open(payment);
-    Ok(objects::session(books, &books.payments[index], false))
+    Ok(objects::session(books, &books.payments[index]))
 }
 
 /// The total and currency of a session's line item. The fake supports only one.
@@ -140,10 +140,27 @@ fn intent(books: &Books, id: &str) -> Result<usize, Refusal> {
 fn retrieve(books: &Books, mut form: Form, id: &str) -> Result<Value, Refusal> {
     let expand = form.nested("expand");
     form.reject_unknown()?;
-    if let Some((_, other)) = expand.iter().find(|(_, name)| name != "payment_intent") {
-        return Err(invalid("", format!("This property cannot be expanded ({other}).")));
+    let mut expands_charge = false;
+    for (_, name) in &expand {
+        match &**name {
+            "payment_intent" => {}
+            "payment_intent.latest_charge" if books.may_read_charges => expands_charge = true,
+            "payment_intent.latest_charge" => {
+                let message = "Having the 'rak_charge_read' permission would allow this request to continue.";
+                return Err(Refusal::new(403, "", message));
+            }
+            other => return Err(invalid("", format!("This property cannot be expanded ({other})."))),
+        }
     }
-    Ok(objects::session(books, &books.payments[session(books, id)?], !expand.is_empty()))
+    let payment = &books.payments[session(books, id)?];
+    let mut object = objects::session(books, payment);
+    if payment.was_tried && !expand.is_empty() {
+        object["payment_intent"] = objects::intent(payment);
+        if expands_charge {
+            object["payment_intent"]["latest_charge"] = objects::charge(payment);
+        }
+    }
+    Ok(object)
 }
 
 fn expire(books: &mut Books, form: Form, id: &str) -> Result<Value, Refusal> {
@@ -153,7 +170,7 @@ fn expire(books: &mut Books, form: Form, id: &str) -> Result<Value, Refusal> {
         return Err(invalid("", "Only Checkout Sessions with a status of open can be expired.").stored());
     }
     books.set_stage(index, Stage::Expired);
-    Ok(objects::session(books, &books.payments[index], false))
+    Ok(objects::session(books, &books.payments[index]))
 }
 
 fn refund(books: &mut Books, mut form: Form) -> Result<Value, Refusal> {

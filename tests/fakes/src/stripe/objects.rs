@@ -4,13 +4,12 @@ use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
 use crate::call::Refusal;
 use serde_json::{Value, json};
 
-pub(crate) fn session(books: &Books, payment: &Payment, expands_intent: bool) -> Value {
+pub(crate) fn session(books: &Books, payment: &Payment) -> Value {
     let status = match payment.stage {
         Stage::Open => "open",
         Stage::Pending | Stage::Paid | Stage::Failed => "complete",
         Stage::Expired | Stage::Canceled => "expired",
     };
-    let intent = || if expands_intent { intent(payment) } else { json!(payment.intent) };
     json!({
         "id": payment.id,
         "object": "checkout.session",
@@ -18,7 +17,7 @@ pub(crate) fn session(books: &Books, payment: &Payment, expands_intent: bool) ->
         "mode": "payment",
         "status": status,
         "payment_status": if payment.stage == Stage::Paid { "paid" } else { "unpaid" },
-        "payment_intent": payment.was_tried.then(intent),
+        "payment_intent": payment.was_tried.then_some(&payment.intent),
         "amount_total": to_stripe_units(payment, payment.amount),
         "currency": payment.currency.to_lowercase(),
         "url": (payment.stage == Stage::Open).then(|| books.page_url(payment)),
@@ -74,7 +73,7 @@ pub(crate) fn error(refusal: &Refusal) -> Value {
     json!({"error": {"type": kind, "code": Some(code).filter(|code| !code.is_empty()), "message": refusal.message}})
 }
 
-fn intent(payment: &Payment) -> Value {
+pub(super) fn intent(payment: &Payment) -> Value {
     let status = match payment.stage {
         Stage::Open | Stage::Failed => "requires_payment_method",
         Stage::Pending => "processing",
@@ -91,6 +90,15 @@ fn intent(payment: &Payment) -> Value {
         "description": payment.description,
         "latest_charge": payment.charge,
         "metadata": payment.echo["intent_metadata"],
+    })
+}
+
+pub(super) fn charge(payment: &Payment) -> Value {
+    json!({
+        "id": payment.charge,
+        "object": "charge",
+        "payment_intent": payment.intent,
+        "payment_method_details": {"type": "card", "card": {"last4": "4242", "fingerprint": payment.card}},
     })
 }
 

@@ -34,6 +34,7 @@ mod passes;
 pub(super) mod pricing;
 mod queue;
 mod relays;
+pub(super) mod review;
 pub(super) mod rooms;
 mod sale;
 mod settings;
@@ -119,6 +120,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         jobs::entries(),
         tours::entries(),
         settings::entries(),
+        review::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

@@ -567,7 +567,7 @@ pub(super) fn parse_order(words: &[&str]) -> OrderId {
 }
 
 /// Parses `o1 p1 ok 5000`. An optional currency may follow; the default is euros.
-fn parse_payment(words: &[&str]) -> (PaymentId, PaymentOutcome, Money) {
+pub(super) fn parse_payment(words: &[&str]) -> (PaymentId, PaymentOutcome, Money) {
     let outcome = if words[2] == "ok" { PaymentOutcome::Succeeded } else { PaymentOutcome::Failed };
     let currency = Currency::new(words.get(4).copied().unwrap_or("EUR")).unwrap_or(Currency(*b"???"));
     (PaymentId(words[1][1..].parse().unwrap()), outcome, Money { amount: words[3].parse().unwrap(), currency })

@@ -55,6 +55,7 @@ fn round_value(name: &str, text: &str) -> RoundValue {
         "limit" => RoundValue::TourSeatsMax(Some(text.parse().unwrap())),
         "turn" => RoundValue::BallotTurn(Some(Millis(parse_time(text)))),
         "addresses" => RoundValue::TourCountsAddresses(text == "yes"),
+        "review" => RoundValue::TourHasReview(text == "yes"),
         _ => panic!("no such setting: {name}"),
     }
 }

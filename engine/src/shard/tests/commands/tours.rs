@@ -4,7 +4,7 @@ use super::*;
 
 pub(in crate::shard::tests) const TOUR: TourId = TourId::new(GROUP, 1);
 
-fn tour_command(tour: TourId, change: TourChange) -> ShardCommand {
+pub(super) fn tour_command(tour: TourId, change: TourChange) -> ShardCommand {
     ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change }))
 }
 
@@ -75,6 +75,12 @@ pub(in crate::shard::tests) fn random_quick_overlapping_rounds(dice: &mut Seeded
 pub(in crate::shard::tests) fn random_open_creation(dice: &mut SeededRng) -> ShardCommand {
     let round = random_quick_round(dice, Method::Fifo, 0);
     tour_command(TOUR, TourChange::Create(OrganisationId(1), random_limit(dice), vec![round]))
+}
+
+/// A draw that calls buyers quickly, and a general sale that follows it.
+pub(in crate::shard::tests) fn random_drawn_creation(dice: &mut SeededRng) -> ShardCommand {
+    let rounds = vec![random_quick_round(dice, Method::Draw, 3_000), random_quick_round(dice, Method::Fifo, 45_000)];
+    tour_command(TOUR, TourChange::Create(OrganisationId(1), random_limit(dice), rounds))
 }
 
 /// A ballot with long turns, and a general sale that opens while they last.
@@ -158,6 +164,17 @@ fn random_ballot_change(dice: &mut SeededRng, model: &Model, round: ShowtimeId) 
     }
 }
 
+fn valid_changes() -> Vec<(ShardCommand, Prepare)> {
+    vec![
+        (tour_command(TOUR, TourChange::AddRound(parse_round(&["fifo", "opens=99s"]))), |world| {
+            script(world, "5s org tour create fifo");
+        }),
+        (tour_command(TOUR, TourChange::RemoveRound(TOUR.first_round().own_queue())), |world| {
+            script(world, "5s org tour create fifo; 5s org tour round fifo opens=99s");
+        }),
+    ]
+}
+
 pub(super) fn entries() -> Vec<Entry> {
     let changes = [
         creation(),
@@ -187,6 +204,9 @@ pub(super) fn entries() -> Vec<Entry> {
         verb: "tour",
         read: |Line { words, showtime, .. }| {
             let tour = showtime.tour().unwrap_or(TOUR);
+            if let Some(change) = review::parse_change(words, showtime) {
+                return tour_command(tour, change);
+            }
             let rest = &words[1..];
             tour_command(
                 tour,
@@ -216,17 +236,15 @@ pub(super) fn entries() -> Vec<Entry> {
                 10_690,
                 tour_command(TOUR, TourChange::SetCap(TOUR.round(1).own_queue(), Some(RoundCap::Percent(40)))),
             )])
+            .chain(review::change_samples())
             .collect(),
-        valid_cases: vec![
-            (tour_command(TOUR, TourChange::AddRound(parse_round(&["fifo", "opens=99s"]))), |world| {
-                script(world, "5s org tour create fifo");
-            }),
-            (tour_command(TOUR, TourChange::RemoveRound(TOUR.first_round().own_queue())), |world| {
-                script(world, "5s org tour create fifo; 5s org tour round fifo opens=99s");
-            }),
-        ],
+        valid_cases: [valid_changes(), review::valid_changes()].concat(),
         refusal_cases: |command| {
-            if matches!(command, ShardCommand::ChangeTour(args) if matches!(args.change, TourChange::RemoveRound(_))) {
+            let ShardCommand::ChangeTour(args) = command else { unreachable!("another command") };
+            if let Some(rows) = review::refusal_cases(&args.change) {
+                return rows;
+            }
+            if matches!(args.change, TourChange::RemoveRound(_)) {
                 return vec![
                     row!(ChangeTour, "NoSuchShowtime", |args| args.tour = TourId::new(GROUP, 9)),
                     row!(ChangeTour, "InUse", "5s ann join on=round1", |_ask| {}),

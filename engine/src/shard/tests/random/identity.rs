@@ -32,6 +32,7 @@ impl MachineAndModel {
                 IdentityQuery::Address(AddressKey::of_mail(email)),
             ]);
         }
+        queries.push(IdentityQuery::ConfirmedAddresses((0..6).map(account_id).collect()));
         let showtimes = [1, 2, 9].map(|number| ShowtimeId::new(GROUP, number));
         for id in self.model.shows.keys().copied().filter(|id| id.tour().is_some()).chain(showtimes) {
             queries.extend([

@@ -36,7 +36,8 @@ kinds! {
     SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse NotLeased NoSuchDelivery Pass WaitlistNotOpen
     DuplicateRefund;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
-    TooFewNodes NoSuchSignIn VenueTaken Denied Pricing Counter EditConflict CapReached SeatsPromised
+    TooFewNodes NoSuchSignIn VenueTaken Denied Pricing Counter EditConflict CapReached SeatsPromised Excluded
+    NoSuchExclusion TurnNotRestorable
 }
 
 kinds! {
@@ -56,4 +57,5 @@ kinds! {
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
     PlacementChanged ShowtimeArchived ShowtimeMoved PricingChanged SaleVoided SeatsExchanged TransferredPassRestored
     ShowtimeRestored ClaimsExtended BallotEnded EntrantsInformed TicketsReleased TransferredPassReleased
+    BuyerExcluded BuyerReadmitted PlaceRestored
 }

@@ -5,6 +5,7 @@
 //! later commands. The rebuilt machine must be byte-identical, and the run continues with it.
 
 mod box_office;
+mod exclusions;
 mod identity;
 mod kinds;
 mod notifications;
@@ -12,6 +13,7 @@ mod order_records;
 mod queries;
 mod rare;
 mod rehearsal;
+mod review;
 mod settings;
 mod shop_data;
 mod tours;
@@ -51,7 +53,7 @@ struct Coverage {
     events: BTreeMap<EventKind, u64>,
     /// The outcomes of identity commands, and eligibility refusals.
     identity_outcomes: BTreeSet<String>,
-    /// See [`box_office::details`].
+    /// See [`box_office::details`] and [`review::details`].
     details: BTreeSet<String>,
     replayed: u64,
     restarts: u64,
@@ -71,6 +73,8 @@ struct MachineAndModel {
     has_box_office: bool,
     /// Whether a sale counts the places of others. Those go on selling in random runs, which can raise a tour's totals.
     has_former_sales: bool,
+    /// Whether the tour has ever had review on.
+    has_review: bool,
     /// A copy of the orders that is kept up to date only through the list of changes.
     replica: shop_data::OrderReplica,
 }
@@ -91,6 +95,7 @@ impl MachineAndModel {
             has_identity: false,
             has_box_office: false,
             has_former_sales: false,
+            has_review: false,
             replica: Default::default(),
         }
     }
@@ -124,7 +129,13 @@ impl MachineAndModel {
             if matches!(args.changes[..], [ShowtimeChange::FormerSales(_)]));
         let before = (!self.model.tours.is_empty() && !self.has_former_sales).then(|| self.model.clone());
         let wanted = self.model.apply(at, envelope);
-        before.map_or(Ok(()), |before| tours::check_invariants(&before, &self.model, &envelope.command))?;
+        self.has_review |= !self.model.review.tours.is_empty();
+        if let Some(before) = before {
+            tours::check_invariants(&before, &self.model, &envelope.command)?;
+            if self.has_review {
+                exclusions::check_invariants(&before, &self.model, &envelope.command)?;
+            }
+        }
         if let (Some(reported), false, false) = (refund, reply.replayed, reply.result == Err(Refusal::RequestIdReused))
         {
             let due = |order: &OrderView| order.refund_due.amount;
@@ -147,6 +158,10 @@ impl MachineAndModel {
         self.check_patch_is_stored(&envelope.command, &reply)?;
         self.compare_tours()?;
         self.compare_shop_data()?;
+        if self.has_review {
+            self.compare_review()?;
+            tally.details.extend(review::details(&self.model, self.model.events(from).unwrap_or_default()));
+        }
         if self.has_box_office {
             self.compare_box_office()?;
             tally.details.extend(box_office::details(&reply, self.model.events(from).unwrap_or_default()));
@@ -266,6 +281,8 @@ struct CommandGenerator {
     favours_box_office: bool,
     favours_options: bool,
     favours_rare: bool,
+    /// The decisions of a tour's staff about exclusions and turns are generated only if this is set.
+    favours_review: bool,
     /// The commands that make up most of the run, with their weights.
     mix: Option<Vec<(&'static str, usize)>>,
 }
@@ -343,6 +360,7 @@ impl CommandGenerator {
             favours_box_office: false,
             favours_options: false,
             favours_rare: false,
+            favours_review: false,
             mix: None,
         }
     }
@@ -368,12 +386,16 @@ impl CommandGenerator {
             // A bank transfer's reminder comes after days.
             self.at += 86_400_000;
         }
+        if self.favours_review && dice.one_in(2_000) {
+            self.at += SIGNAL_RETENTION.0;
+        }
         if self.favours_box_office && dice.one_in(200) {
             self.at += VOID_PERIOD.0;
         }
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
         let command = match self.favours_relays.filter(|_| dice.one_in(3)) {
             Some(is_of_relays) => commands::random_of_topic(dice, model, is_of_relays),
+            None if self.favours_review && dice.one_in(7) => commands::review::random(dice, model),
             None if self.favours_options && dice.one_in(4) => {
                 commands::random_of_mix(dice, model, &[("ApplyChanges", 2), ("RecordScans", 1)])
             }

@@ -55,7 +55,7 @@ impl MachineAndModel {
             for view in &views {
                 let number = view.number;
                 let user = view.user;
-                let last = views.iter().rfind(|other| other.user == user).cloned();
+                let last = model.current_ticket_view(showtime, user);
                 args(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
                 let is_kept = !model.ballots.contains_key(&showtime)
                     && show.tickets[number.0 as usize - 1].at == ModelTicketState::Missed;
@@ -95,8 +95,7 @@ impl MachineAndModel {
             blocks.sort_by_key(|block| block.seats[0]);
             require_equal("blocks", &blocks, &model.block_views(showtime))?;
             for user in (1..=3).map(UserId) {
-                let views = model.ticket_views(model.queue_of_user(showtime, user, |_| true));
-                let last = views.into_iter().rfind(|view| view.user == user);
+                let last = model.current_ticket_view(model.queue_of_user(showtime, user, |_| true), user);
                 args(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
                 let view = model.buyer_answer(showtime, user);
                 args(ShardQuery::Buyer { showtime, user }, ShardAnswer::Buyer(Some(view)))?;

@@ -29,6 +29,9 @@ impl MachineAndModel {
             };
             let found = status.sale.tour.ok_or("the status has no tour")?;
             require_equal("limit", &found.limit, &wanted.limit)?;
+            require_equal("review", &found.has_review, &self.model.review.tours.contains(&tour))?;
+            let excluded_places: u32 = self.model.exclusions_of(tour).map(|it| it.view.counts.places).sum();
+            require_equal("excluded places", &found.excluded_places, &excluded_places)?;
             require_equal("current round", &found.current_round, &self.model.current_round(tour))?;
             let names: Vec<_> = found.rounds.iter().map(|it| it.name.clone()).collect();
             let listed = self.model.listed_rounds(tour).into_iter();
@@ -91,11 +94,7 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
     check_caps_and_promises(before, after, command, events)?;
     for round in after.rounds(TOUR) {
         let show = &after.shows[&round];
-        let has_place = |it: &&crate::shard::model::ModelTicket| {
-            use ModelTicketState::*;
-            matches!(it.at, InLine | Requeued | Called(_) | Shopping(_))
-        };
-        let users: Vec<_> = show.tickets.iter().filter(has_place).map(|it| it.user).collect();
+        let users: Vec<_> = show.tickets.iter().filter(|it| it.is_live()).map(|it| it.user).collect();
         require(BTreeSet::from_iter(&users).len() == users.len(), "a buyer has two places in a round")?;
         if events.last().is_some_and(|it| it.showtime == Some(round) && matches!(it.event, Event::QueueAdmitted { .. }))
         {
@@ -136,8 +135,10 @@ fn check_caps_and_promises(
             | "HoldWithLatestTicket"
             | "ChangeHold"
             | "RecordPayment"
+            | "RecordCardPayment"
             | "EnterWaitlist"
             | "JoinQueue"
+            | "JoinRound"
             | "ReleaseHold"
     );
     // A deadline may have taken a date or some seats off sale, or moved the limit, before the command.
@@ -170,30 +171,32 @@ fn check_caps_and_promises(
     Ok(())
 }
 
-/// Runs tours with these further commands in the mix. `plan` gives a run's first commands, around those that add its dates.
-fn run_tours(
-    more: &[(&'static str, usize)],
-    commands: u64,
-    plan: fn(&mut SeededRng, Vec<ShardCommand>) -> Vec<ShardCommand>,
-) -> Coverage {
+/// Gives a run's first commands, around those that add its dates.
+type Plan = fn(&mut SeededRng, Vec<ShardCommand>) -> Vec<ShardCommand>;
+
+/// Generates a tour's run, with these further commands in the mix.
+pub(super) fn tour_generator(seed: u64, more: &[(&'static str, usize)], plan: Plan) -> CommandGenerator {
+    let mix = Some([MIX, more].concat());
+    let mut generator = CommandGenerator { mix, favours_relays: None, ..CommandGenerator::new(seed) };
+    generator.favours_identity = seed.is_multiple_of(4);
+    generator.favours_options = seed.is_multiple_of(5);
+    let mut dates = Vec::new();
+    for index in 0..generator.dice.pick(&[1, 2, 2, 3]) {
+        let showtime = TOUR.date(index);
+        dates.push(ShardCommand::CreateShowtime(CreateShowtime { showtime, ..any::create(&mut generator.dice, 1) }));
+        dates.push(join_command(showtime));
+    }
+    let mut planned = vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })];
+    planned.extend(plan(&mut generator.dice, dates));
+    planned.reverse();
+    generator.planned = planned;
+    generator
+}
+
+fn run_tours(more: &[(&'static str, usize)], commands: u64, plan: Plan) -> Coverage {
     let mut tally = Coverage::default();
     for seed in (4..).filter(|seed| (2..198).contains(&(seed % 200))).take(commands as usize / 500) {
-        let mix = Some([MIX, more].concat());
-        let mut generator = CommandGenerator { mix, favours_relays: None, ..CommandGenerator::new(seed) };
-        generator.favours_identity = seed.is_multiple_of(4);
-        generator.favours_options = seed.is_multiple_of(5);
-        let mut dates = Vec::new();
-        for index in 0..generator.dice.pick(&[1, 2, 2, 3]) {
-            let showtime = TOUR.date(index);
-            dates
-                .push(ShardCommand::CreateShowtime(CreateShowtime { showtime, ..any::create(&mut generator.dice, 1) }));
-            dates.push(join_command(showtime));
-        }
-        let mut planned = vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })];
-        planned.extend(plan(&mut generator.dice, dates));
-        planned.reverse();
-        generator.planned = planned;
-        run(generator, seed, 250, &mut tally);
+        run(tour_generator(seed, more, plan), seed, 250, &mut tally);
     }
     tally
 }
@@ -256,7 +259,7 @@ fn random_busy_creation(dice: &mut SeededRng) -> ShardCommand {
     if dice.one_in(3) { random_creation(dice) } else { random_open_creation(dice) }
 }
 
-fn created_dates(commands: &mut [ShardCommand]) -> impl Iterator<Item = &mut CreateShowtime> {
+pub(super) fn created_dates(commands: &mut [ShardCommand]) -> impl Iterator<Item = &mut CreateShowtime> {
     commands.iter_mut().filter_map(|it| if let ShardCommand::CreateShowtime(date) = it { Some(date) } else { None })
 }
 

@@ -1,7 +1,8 @@
-//! The review step's questions about a tour: whether the dates share a queue, and whether it begins with a presale
-//! or a ballot.
+//! The review step's questions about a tour: whether the dates share a queue, whether it begins with a presale
+//! or a ballot, and whether staff can look for touts.
 
 use super::context::PlannerContext;
+use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::organiser::round_cap::parse_cap;
@@ -29,6 +30,7 @@ pub(super) async fn add_choices(context: &PlannerContext, review: &mut ReviewSte
         && review.joinable_tour.is_none()
     {
         review.ballot_risks = Box::pin(context.app.readiness.check_new_ballot(draft)).await;
+        review.offers_review = context.app.ctx.level.supports(Feature::Review).await?;
     }
     review.asks_picture = context.draft.as_ref().is_some_and(|draft| draft.event.is_none());
     Ok(())
@@ -45,11 +47,13 @@ pub(super) async fn parse_choice(
         return Ok(TourChoice::Existing(tour));
     }
     let has_first_round = form.has("presale") || form.has("ballot");
-    if !(form.has("together") || has_first_round && can_have_rounds(context)) {
+    let has_review = form.has("review") && can_have_rounds(context);
+    if !(form.has("together") || has_review || has_first_round && can_have_rounds(context)) {
         return Ok(TourChoice::Separate);
     }
     let sale = &context.outline.sale;
-    let has_total = form.has("together") || form.has("ballot");
+    let is_single_date = context.outline.dates.len() == 1;
+    let has_total = form.has("together") || form.has("ballot") || has_review && is_single_date;
     let limit = TourLimit {
         seats_max: has_total.then_some(sale.seats_per_buyer_max),
         counts_addresses: !context.outline.ignores_addresses,
@@ -70,7 +74,7 @@ pub(super) async fn parse_choice(
             general = Some(RoundPlan::general_sale(words.word("round-general"), sale, opens_at)?);
         }
     }
-    Ok(TourChoice::New(TourPlan { limit, rounds: [first].into_iter().chain(general).collect() }))
+    Ok(TourChoice::New(TourPlan { limit, rounds: [first].into_iter().chain(general).collect(), has_review }))
 }
 
 fn parse_first_cap(form: &Form, errors: &mut PlannerErrors) -> Option<RoundCap> {

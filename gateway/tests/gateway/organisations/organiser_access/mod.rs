@@ -8,6 +8,7 @@ use crate::support::browser::{Browser, ORIGIN, signed_in};
 use crate::support::notifications::{Receiver, RelayFixture};
 use crate::support::protocols::error_code;
 use crate::support::shop::text;
+use crate::support::tour::Tour;
 use http::StatusCode;
 use prost::Message;
 use serde_json::{Value, json};
@@ -133,7 +134,7 @@ async fn queue_actions_can_be_undone() {
 }
 
 /// A valid body for this call, if it needs one.
-fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> Value {
+fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str, excluded: &str) -> Value {
     match (right.method, right.path.strip_prefix("/api/v1").unwrap_or(right.path)) {
         ("POST", "/showtimes/{showtime}/repeat") => json!({"weekdays": [2], "lastDay": "2027-01-31"}),
         ("POST", "/showtimes/{showtime}/copy-settings") => json!({"settings": {}, "showtimeIds": []}),
@@ -241,9 +242,27 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
             "eventId": event, "venueId": venue, "startsAt": "2026-12-28T19:30:00Z",
             "prices": {"Stalls": support::eur(100), "Circle": support::eur(100)},
         }),
+        ("POST", "/tours/{tour}/exclusions/preview") => json!({"people": ["1-0042"]}),
+        ("POST", "/tours/{tour}/exclusions") => exclusion_of("1-0042"),
+        ("POST", "/tours/{tour}/exclusions/{exclusion}/readmissions") => json!({"userId": excluded}),
+        ("POST", "/tours/{tour}/restored-turns") => json!({"reference": "B-8F3K2-7Q", "reason": "Outage"}),
         ("PATCH", "/members/{member}") => json!({"role": "staff"}),
         _ => Value::Null,
     }
+}
+
+fn exclusion_of(person: &str) -> Value {
+    json!({"target": {"people": [person]}, "reason": "Reselling", "contact": "fans@theatre.example"})
+}
+
+/// The ids of a tour with one exclusion, and of the guest whom that has excluded.
+async fn tour_with_exclusion(world: &World) -> (String, String) {
+    let tour = Tour::open(world).await;
+    let join = format!("POST /showtimes/{}/queue/entries", tour.rounds[0]);
+    let reference = text(&world.ok(&world.guest().await, &join, Value::Null).await["reference"]);
+    tour.staff(&format!("POST /tours/{}/exclusions", tour.id), exclusion_of(&reference)).await;
+    let people = tour.staff(&format!("GET /tours/{}/exclusions/1/people", tour.id), Value::Null).await;
+    (tour.id, text(&people["items"][0]["userId"]))
 }
 
 #[tokio::test(start_paused = true)]
@@ -278,6 +297,7 @@ async fn organisations_are_isolated() {
     let ballot = json!({"ballot": {}, "sale": {"beacon": null}});
     let tour =
         world.ok(&own, "POST /tours", json!({"eventId": event, "maxSeatsPerBuyer": 4, "rounds": [ballot]})).await;
+    let (reviewed_tour, excluded) = tour_with_exclusion(world).await;
 
     let mut seen = BTreeSet::new();
     // Only an API key can vouch for buyers: see `entry`.
@@ -292,6 +312,7 @@ async fn organisations_are_isolated() {
         let path = path
             .replace("{order}", order["orderId"].as_str().unwrap())
             .replace("{hold}", &counter_hold)
+            .replace("{tour}/exclusions/{exclusion}", &format!("{reviewed_tour}/exclusions/1"))
             .replace("{tour}", &text(&tour["tourId"]))
             .replace("{member}", &member)
             .replace("{invitation}", &text(&invitation["invitationId"]))
@@ -329,7 +350,7 @@ async fn organisations_are_isolated() {
                 let call = call.header("content-type", "application/x-www-form-urlencoded");
                 return call.body(form).send().await.status;
             }
-            match body_of(&right, event, venue, &hook, &counter_hold) {
+            match body_of(&right, event, venue, &hook, &counter_hold, &excluded) {
                 Value::Null => call.send().await.status,
                 body => call.json(body).send().await.status,
             }

@@ -1,0 +1,312 @@
+//! Exclusions: their preview, the decision and its undo, and what the excluded are told.
+
+use super::cutoff::PreviewedGroup;
+use super::filter::require_signal;
+use super::people::{PersonPage, describe_people, resolve_list};
+use super::service::{ReviewService, page_len, parse_cursor};
+use crate::common::audit_notes;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_name;
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::Caller;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_api::rights::Scope;
+use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_engine::{
+    Currency, EXCLUSION_GROUP_LEN_MAX, EXCLUSION_LIST_LEN_MAX, ExclusionImpact, ExclusionNotice, ExclusionNumber,
+    ExclusionTarget, ExclusionView, GROUP_MEMBERS_PER_ANSWER_MAX, GetExcludedPeople, GetExclusionImpact,
+    GetExclusionNotice, GetExclusions, GetGroupMembers, GetReviewCutoff, Millis, Money, NewExclusion, OrderView,
+    Outcome, PARTICIPANTS_PER_ANSWER_MAX, PEOPLE_PER_QUERY_MAX, Refusal, ReviewCutoff, ScanCursor, SignalFilter,
+    TourChange, TourId, UserId,
+};
+
+/// How many parts of a preview are counted concurrently.
+const IMPACT_CONCURRENCY: usize = 2;
+
+/// Whom staff want to exclude.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Selection {
+    Group(SignalFilter),
+    /// References, order numbers or ids, email addresses or user ids.
+    People(Vec<String>),
+}
+
+/// What an exclusion would do now.
+pub(crate) struct ExclusionPreview {
+    pub(crate) impact: ExclusionImpact,
+    /// For a group, the text that keeps later joiners out of its exclusion.
+    pub(crate) cutoff: Option<String>,
+    /// The entries of a list that name nobody in the tour.
+    pub(crate) unmatched: Vec<String>,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct ExclusionRequest {
+    pub(crate) selection: Selection,
+    /// See [`ExclusionPreview::cutoff`].
+    pub(crate) cutoff: Option<String>,
+    pub(crate) reason: String,
+    pub(crate) contact: String,
+    pub(crate) refund_delay: Millis,
+}
+
+impl ReviewService {
+    pub(crate) async fn preview_exclusion(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        selection: &Selection,
+    ) -> Result<ExclusionPreview, ServiceError> {
+        self.require_own_tour(caller, tour).await?;
+        let cluster = self.ctx.cluster.with_read_barrier();
+        match selection {
+            Selection::Group(filter) => {
+                require_signal(filter)?;
+                let cutoff = cluster.read(GetReviewCutoff(tour)).await?.ok_or(ServiceError::NoSuchTour)?;
+                let people = read_group(&cluster, tour, *filter, &cutoff).await?;
+                let previewed = PreviewedGroup { cutoff, people: people.len() as u32 };
+                let impact = read_impact(&cluster, tour, people).await?;
+                Ok(ExclusionPreview { impact, cutoff: Some(previewed.to_text(tour, filter)), unmatched: Vec::new() })
+            }
+            Selection::People(list) => {
+                let matches = resolve_list(&self.ctx, tour, list).await?;
+                let impact = read_impact(&cluster, tour, matches.people).await?;
+                Ok(ExclusionPreview { impact, cutoff: None, unmatched: matches.unmatched })
+            }
+        }
+    }
+
+    /// Stores an exclusion, which the shard then carries out by itself.
+    pub(crate) async fn exclude(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        key: &IdempotencyKey,
+        request: ExclusionRequest,
+    ) -> Result<WriteResult<ExclusionNumber>, ServiceError> {
+        self.require_own_tour(caller, tour).await?;
+        caller.require_scope(Scope::Money)?;
+        let reason = request.reason.trim();
+        let contact = request.contact.trim();
+        check_name("reason", reason)?;
+        check_name("contact", contact)?;
+        let target = match &request.selection {
+            Selection::Group(filter) => group_target(tour, *filter, request.cutoff.as_deref())?,
+            Selection::People(list) => list_target(resolve_list(&self.ctx, tour, list).await?.people)?,
+        };
+
+        let refund_delay = request.refund_delay;
+        let new = NewExclusion { target, reason: reason.to_owned(), contact: contact.to_owned(), refund_delay };
+        let applied = self.change_tour(caller, tour, key, TourChange::Exclude(new)).await?;
+        let written = applied.into_write_result(None, |outcome| match outcome {
+            Outcome::ExclusionBegun { exclusion } => Ok(exclusion),
+            other => Err(other),
+        })?;
+        note_exclusion(written.value);
+        audit_notes::reason(reason);
+        Ok(written)
+    }
+
+    /// A tour's exclusions, oldest first.
+    pub(crate) async fn list_exclusions(
+        &self,
+        caller: Caller,
+        tour: TourId,
+    ) -> Result<Vec<ExclusionView>, ServiceError> {
+        self.require_own_tour(caller, tour).await?;
+        Ok(self.ctx.cluster.read(GetExclusions(tour)).await?)
+    }
+
+    pub(crate) async fn get_exclusion(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        number: u64,
+    ) -> Result<ExclusionView, ServiceError> {
+        let all = self.list_exclusions(caller, tour).await?;
+        Ok(all.into_iter().find(|it| u64::from(it.number.0) == number).ok_or(Refusal::NoSuchExclusion)?)
+    }
+
+    /// The people of an exclusion, including those who were readmitted.
+    pub(crate) async fn list_excluded(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        number: u64,
+        cursor: Option<&str>,
+        limit: usize,
+    ) -> Result<PersonPage, ServiceError> {
+        let exclusion = self.get_exclusion(caller, tour, number).await?.number;
+        let len = page_len(limit, PARTICIPANTS_PER_ANSWER_MAX);
+        let query = GetExcludedPeople { tour, exclusion, after: parse_cursor(cursor)?, limit: len as u32 + 1 };
+        let mut ids = self.ctx.cluster.read(query).await?;
+        let has_more = ids.len() > len;
+        ids.truncate(len);
+        let next = if has_more { ids.last().map(UserId::to_string) } else { None };
+        Ok(PersonPage { people: describe_people(&self.ctx, tour, ids).await?, next })
+    }
+
+    /// Stops an exclusion, and has all its people readmitted.
+    pub(crate) async fn undo_exclusion(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        key: &IdempotencyKey,
+        number: u64,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let number = exclusion_number(number)?;
+        let applied = self.change_tour(caller, tour, key, TourChange::UndoExclusion(number)).await?;
+        note_exclusion(number);
+        applied.into_write_result(None, |_| Ok(()))
+    }
+
+    /// Undoes an exclusion for one person.
+    pub(crate) async fn readmit(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        key: &IdempotencyKey,
+        number: u64,
+        user: UserId,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let number = exclusion_number(number)?;
+        let applied = self.change_tour(caller, tour, key, TourChange::Readmit(number, user)).await?;
+        note_exclusion(number);
+        audit_notes::created(user);
+        applied.into_write_result(None, |_| Ok(()))
+    }
+
+    /// The exclusion that bars the caller from a tour, or else the latest that did.
+    pub(crate) async fn own_exclusion(
+        &self,
+        caller: Caller,
+        tour: TourId,
+    ) -> Result<Option<Box<ExclusionNotice>>, ServiceError> {
+        let user = caller.buyer()?;
+        self.find_tour(tour).await?;
+        if !caller.covers_showtime(tour.first_round()) {
+            return Err(ServiceError::WrongToken("this token is for another sale"));
+        }
+        self.read_notice(tour, user).await
+    }
+
+    /// Like [`Self::own_exclusion`], for the buyer of an order. Access to the order must already have been checked.
+    pub(crate) async fn exclusion_of_buyer(
+        &self,
+        order: &OrderView,
+    ) -> Result<Option<Box<ExclusionNotice>>, ServiceError> {
+        let Some(tour) = order.showtime.tour() else { return Ok(None) };
+        self.read_notice(tour, order.user).await
+    }
+
+    /// Many buyers ask, so any replica answers.
+    async fn read_notice(&self, tour: TourId, user: UserId) -> Result<Option<Box<ExclusionNotice>>, ServiceError> {
+        Ok(self.ctx.cluster.ask(GetExclusionNotice(tour, user), Consistency::AppliedMin(0)).await?)
+    }
+}
+
+fn exclusion_number(number: u64) -> Result<ExclusionNumber, ServiceError> {
+    Ok(u16::try_from(number).map(ExclusionNumber).map_err(|_| Refusal::NoSuchExclusion)?)
+}
+
+fn note_exclusion(number: ExclusionNumber) {
+    audit_notes::created(format!("exclusion_{}", number.0));
+}
+
+/// The group as it was previewed. Nothing is read again, so a retry sends the same command.
+fn group_target(tour: TourId, filter: SignalFilter, cutoff: Option<&str>) -> Result<ExclusionTarget, ServiceError> {
+    require_signal(&filter)?;
+    let Some(PreviewedGroup { cutoff, people }) = cutoff.and_then(|text| PreviewedGroup::parse(text, tour, &filter))
+    else {
+        return Err(out_of_bounds("cutoff", "expected the cutoff from the preview of this group"));
+    };
+    if people == 0 {
+        return Err(out_of_bounds("group", "its preview found nobody to exclude"));
+    }
+    Ok(ExclusionTarget::Group { filter, cutoff, people_max: people })
+}
+
+/// It includes those who are excluded already, so that a retry sends the same command.
+fn list_target(people: BTreeSet<UserId>) -> Result<ExclusionTarget, ServiceError> {
+    match people.len() {
+        0 => Err(out_of_bounds("people", "no entry matches anybody in this tour")),
+        1..=EXCLUSION_LIST_LEN_MAX => Ok(ExclusionTarget::People(people.into_iter().collect())),
+        len => {
+            let reason = format!("the entries match {len} people, more than {EXCLUSION_LIST_LEN_MAX}: split the list");
+            Err(out_of_bounds("people", reason))
+        }
+    }
+}
+
+/// The members of a group who are not excluded.
+async fn read_group(
+    cluster: &ClusterCalls,
+    tour: TourId,
+    filter: SignalFilter,
+    cutoff: &ReviewCutoff,
+) -> Result<BTreeSet<UserId>, ServiceError> {
+    let mut people = BTreeSet::new();
+    let mut next = Some(ScanCursor::default());
+    while let Some(from) = next {
+        let cutoff = Some(cutoff.clone());
+        let page =
+            cluster.read(GetGroupMembers { tour, filter, cutoff, from, limit: GROUP_MEMBERS_PER_ANSWER_MAX }).await?;
+        people.extend(page.people);
+        if people.len() > EXCLUSION_GROUP_LEN_MAX as usize {
+            let reason = format!("it has more than {EXCLUSION_GROUP_LEN_MAX} people: narrow it with another signal");
+            return Err(out_of_bounds("group", reason));
+        }
+        next = page.next;
+    }
+    Ok(people)
+}
+
+async fn read_impact(
+    cluster: &ClusterCalls,
+    tour: TourId,
+    people: BTreeSet<UserId>,
+) -> Result<ExclusionImpact, ServiceError> {
+    let people = Vec::from_iter(people);
+    let mut reads = Vec::new();
+    for chunk in people.chunks(PEOPLE_PER_QUERY_MAX) {
+        reads.push(cluster.read(GetExclusionImpact(tour, chunk.to_vec())));
+    }
+    let parts = stream::iter(reads).buffered(IMPACT_CONCURRENCY).try_collect().await?;
+    Ok(sum_impacts(parts))
+}
+
+fn sum_impacts(parts: Vec<ExclusionImpact>) -> ExclusionImpact {
+    let sum = |count: fn(&ExclusionImpact) -> u32| parts.iter().map(count).fold(0, u32::saturating_add);
+    let mut amounts = BTreeMap::<Currency, i64>::new();
+    for money in parts.iter().flat_map(|part| &part.amounts) {
+        let total = amounts.entry(money.currency).or_default();
+        *total = total.saturating_add(money.amount);
+    }
+    ExclusionImpact {
+        people: sum(|it| it.people),
+        already_excluded: sum(|it| it.already_excluded),
+        places: sum(|it| it.places),
+        unpaid_orders: sum(|it| it.unpaid_orders),
+        orders: sum(|it| it.orders),
+        tickets: sum(|it| it.tickets),
+        transferred_tickets: sum(|it| it.transferred_tickets),
+        used_tickets: sum(|it| it.used_tickets),
+        amounts: amounts.into_iter().map(|(currency, amount)| Money { amount, currency }).collect(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parts_of_a_preview_are_added_by_currency() {
+        let money = |amount, code: &[u8; 3]| Money { amount, currency: Currency(*code) };
+        let part = |people, amounts| ExclusionImpact { people, tickets: 4, amounts, ..ExclusionImpact::default() };
+        let parts = vec![part(1_000, vec![money(5, b"GBP")]), part(7, vec![money(3, b"EUR"), money(6, b"GBP")])];
+        let total = ExclusionImpact { tickets: 8, ..part(1_007, vec![money(3, b"EUR"), money(11, b"GBP")]) };
+        assert_eq!(sum_impacts(parts), total);
+    }
+}

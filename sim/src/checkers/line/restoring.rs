@@ -1,0 +1,54 @@
+//! An exclusion ends all places of its people. A place that is given back keeps its position, and is its owner's only
+//! live place in the round. It is called ahead of the cursor only if the cursor has passed it.
+
+use super::{Lines, QueueModel, Ticket, is_over};
+use vestibule_engine::{Event, QueueState, ShowtimeId, TicketNumber, TicketState, UserId};
+
+impl QueueModel {
+    /// Whether a ticket that missed its call may count as given up. That happens to a restored winner whose turn ends while
+    /// other winners of their first call still wait for an invitation, and no event says so.
+    pub(super) fn may_have_left(&self, ticket: &Ticket) -> bool {
+        self.ballot.is_some() && ticket.is_recalled && ticket.has_missed
+    }
+
+    /// The tickets of this user that wait, have their turn, or can return to their position.
+    fn unused_tickets_of(&self, user: UserId) -> impl Iterator<Item = TicketNumber> {
+        let is_unused = |ticket: &Ticket| !is_over(ticket.state) || ticket.has_missed && !self.may_have_left(ticket);
+        let unused = self.tickets.iter().zip(1..).filter(move |(ticket, _)| ticket.user == user && is_unused(ticket));
+        unused.map(|(_, number)| TicketNumber(number))
+    }
+
+    pub(super) fn restore(&mut self, number: TicketNumber, is_passed: bool) -> Result<(), String> {
+        let user = self.ticket(number)?.user;
+        if let Some(other) = self.unused_tickets_of(user).find(|&other| other != number) {
+            return Err(format!("{user} got ticket {number} back, but also has ticket {other}"));
+        }
+        let place = self.place(number.0);
+        if is_passed != (place <= self.cursor) {
+            let said = if is_passed { "passed" } else { "not reached" };
+            return Err(format!("position {place} was restored as {said}, but the cursor is at {}", self.cursor));
+        }
+
+        let state = match self.state {
+            QueueState::Scheduled | QueueState::Prequeue => TicketState::Prequeue,
+            QueueState::Open | QueueState::Paused | QueueState::Closed => TicketState::Waiting,
+        };
+        let ticket = self.step(number, &[TicketState::Left, TicketState::Expired, TicketState::Done], state)?;
+        ticket.has_missed = false;
+        ticket.is_back = is_passed;
+        self.current.insert(user, number);
+        Ok(())
+    }
+}
+
+impl Lines {
+    pub(super) fn check_excluded(&self, id: ShowtimeId, event: &Event) -> Result<(), String> {
+        let &Event::BuyerExcluded { user, .. } = event else { return Ok(()) };
+        for (round, line) in self.lines.iter().filter(|(round, _)| round.is_same_sale(id)) {
+            if let Some(number) = line.unused_tickets_of(user).next() {
+                return Err(format!("{user} is excluded, but still has ticket {number} of {round}"));
+            }
+        }
+        Ok(())
+    }
+}
