@@ -38,7 +38,7 @@ pub struct Signals {
     pub network: [u8; 6],
     /// A keyed hash of the mail domain.
     pub mail_domain: [u8; 6],
-    /// The start of the label in printable ASCII, followed by zeros.
+    /// A keyed hash of the label.
     pub label: [u8; 4],
 }
 
