@@ -224,4 +224,11 @@ pub enum OrderChanged {
         /// The mail server's response.
         why: String,
     },
+    /// A payment bought nothing, because the tour has barred its buyer, address or card. Level 7 added it.
+    PaymentBarred {
+        /// The amount that is due for refund.
+        amount: Money,
+        /// Where the buyer can object. Empty if the exclusion was being erased.
+        contact: String,
+    },
 }

@@ -214,3 +214,4 @@ entrants-closed = Geschlossenes Konto
 entrants-excluded = Ausgeschlossen
 entrants-order = Die Teilnahmen stehen in der Reihenfolge ihres Eingangs, auch zurückgezogene. Exporte werden im Audit-Log vermerkt.
 entrants-none = Bisher hat niemand teilgenommen.
+office-note-payment-barred = Zahlung nicht angenommen, weil ein Ausschluss die Karte, die Adresse oder die Person sperrt

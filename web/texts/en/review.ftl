@@ -214,3 +214,4 @@ entrants-closed = Closed account
 entrants-excluded = Excluded
 entrants-order = Entries are listed in the order in which they arrived, including withdrawn ones. Exports are recorded in the audit log.
 entrants-none = Nobody has entered yet.
+office-note-payment-barred = Payment not accepted, because an exclusion blocks its card, address or buyer

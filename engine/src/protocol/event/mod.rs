@@ -722,17 +722,18 @@ pub enum Event {
         news: crate::BallotNews,
     },
     /// `buyers.excluded`: a person is barred from a tour, and their places have ended. The event belongs to the first round.
+    /// An account that adopts a barred guest gets its own.
     BuyerExcluded {
         /// The exclusion.
         exclusion: crate::ExclusionNumber,
         /// The person's account, or else the guest.
         user: UserId,
     },
-    /// `buyers.readmitted`: a person's exclusion was undone. It follows the events of their restored places.
+    /// `buyers.readmitted`: a person's last bar was lifted. It follows the events of their restored places.
     BuyerReadmitted {
         /// The exclusion.
         exclusion: crate::ExclusionNumber,
-        /// The id that [`Self::BuyerExcluded`] named.
+        /// The person's account, or else the guest. It also stands for the guests that were merged into it.
         user: UserId,
     },
     /// `queue.restored`: a ticket that had ended waits again, at its own position.

@@ -1,6 +1,6 @@
 //! Bars a person with their addresses and cards, and ends their part in a tour. Their paid orders stay until the refunds.
 
-use super::{ExcludedPerson, ExclusionId, PersonId};
+use super::{ExcludedPerson, ExclusionId, PersonId, tour_key};
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
@@ -22,11 +22,8 @@ impl Shard {
 
         let user = self.identity.canonical_id(candidate);
         let id = PersonId { exclusion, user };
-        let mut person = ExcludedPerson::default();
+        let person = ExcludedPerson::default();
         self.exclusions.bars.insert(id.bar_key(), &number);
-        for key in self.inboxes_and_cards(tour, user) {
-            self.exclusions.bar_inbox_or_card(tour, &mut person, key);
-        }
         self.end_participation(id, person, events);
         self.exclusions.get_mut(exclusion).view.counts.people += 1;
         events.push(tour.first_round(), Event::BuyerExcluded { exclusion: number, user });
@@ -48,11 +45,23 @@ impl Shard {
     }
 
     /// Call this after a merge. If one of the merged ids is barred from a tour, the others lose their part in it too.
-    pub(in crate::shard) fn extend_bars_to_merged_ids(&mut self, account: UserId, events: &mut Events) {
+    /// `earlier_ids` are those that the account had before the merge.
+    pub(in crate::shard) fn extend_bars_to_merged_ids(
+        &mut self,
+        account: UserId,
+        earlier_ids: &[UserId],
+        events: &mut Events,
+    ) {
         let mut next = self.first_tour_with_bars(0);
         while let Some(tour) = next {
             if let Some((id, person)) = self.barring_row(tour, account) {
                 self.end_participation(id, person, events);
+                let was_barred =
+                    earlier_ids.iter().any(|one| self.exclusions.bars.contains_key(&tour_key(tour, one.0)));
+                if !was_barred {
+                    let exclusion = id.exclusion.number;
+                    events.push(tour.first_round(), Event::BuyerExcluded { exclusion, user: account });
+                }
             }
             next = self.first_tour_with_bars(tour.0 + 1);
         }
@@ -83,9 +92,14 @@ impl Shard {
         keys
     }
 
-    /// Ends the waitlist entries, places, baskets and unpaid orders of all of a barred person's ids, and stores the person.
+    /// Bars the addresses and cards of all of a barred person's ids, ends their waitlist entries, places, baskets and unpaid
+    /// orders, and stores the person.
     fn end_participation(&mut self, id: PersonId, mut person: ExcludedPerson, events: &mut Events) {
         let tour = id.exclusion.tour;
+        for key in self.inboxes_and_cards(tour, id.user) {
+            self.exclusions.bar_inbox_or_card(tour, &mut person, key);
+        }
+
         let users: Vec<UserId> = self.identity.linked_ids(id.user).collect();
         for (entry, user) in self.entries_in_tour(tour, &users) {
             self.revoke_entry(entry, user, EntryEnding::Excluded, events);

@@ -8,7 +8,7 @@ use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{
     ERASED_ADDRESS, ExclusionImpact, ExclusionNotice, ExclusionNumber, ExclusionView, LanguageCode, Money, OrderState,
-    OrderView, PEOPLE_PER_QUERY_MAX, QueryStep, ShardAnswer, TicketId, TourId, UserId,
+    OrderView, PEOPLE_PER_QUERY_MAX, QueryStep, ShardAnswer, ShowtimeId, TicketId, TourId, UserId,
 };
 use std::collections::BTreeSet;
 
@@ -37,6 +37,14 @@ impl Shard {
     /// The number of places that a tour's exclusions have ended, including those that were given back.
     pub(in crate::shard) fn excluded_places(&self, tour: TourId) -> u32 {
         self.exclusions.of_tour(tour).map(|(_, exclusion)| exclusion.view.counts.places).fold(0, u32::saturating_add)
+    }
+
+    /// Where to object to a barred address or card: the contact of the tour's latest exclusion that still bars anybody.
+    pub(in crate::shard) fn contact_for_objections(&self, id: ShowtimeId) -> String {
+        let Some(tour) = id.tour() else { return String::new() };
+        let mut views = self.exclusions.of_tour(tour).map(|(_, exclusion)| &exclusion.view);
+        let latest = views.rfind(|view| view.counts.people > view.counts.readmitted);
+        latest.map(|view| view.contact.clone()).unwrap_or_default()
     }
 
     pub(in crate::shard) fn excluded_people(

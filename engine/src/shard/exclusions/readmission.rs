@@ -39,16 +39,17 @@ impl Shard {
 
         let ExclusionId { tour, number } = id.exclusion;
         if let Some((other_id, mut other)) = self.barring_row(tour, id.user) {
-            // Another of their ids is still barred, so its readmission gives these places back.
+            // Another of their ids is still barred, so its readmission gives these places back, and announces it.
             for ticket in std::mem::take(&mut person.places) {
                 other.add_place(ticket);
             }
             self.exclusions.people.insert(other_id.key(), &other);
         } else {
             self.restore_best_places(&mut person, events);
+            let user = self.identity.canonical_id(id.user);
+            events.push(tour.first_round(), Event::BuyerReadmitted { exclusion: number, user });
         }
         self.exclusions.people.insert(id.key(), &person);
-        events.push(tour.first_round(), Event::BuyerReadmitted { exclusion: number, user: id.user });
     }
 
     /// Restores the best possible place in each round, which is then an obstacle to the others. The caller stores the person.

@@ -61,7 +61,7 @@ pub(super) fn address_in(note: &OrderNote) -> Option<ExactAddress> {
         OrderChanged::Readdressed { from: email }
         | OrderChanged::Resent { to: email }
         | OrderChanged::Bounced { address: email, .. } => (email != ERASED_ADDRESS).then(|| ExactAddress::of(email)),
-        OrderChanged::Refunded { .. } | OrderChanged::Renamed { .. } => None,
+        OrderChanged::Refunded { .. } | OrderChanged::Renamed { .. } | OrderChanged::PaymentBarred { .. } => None,
     }
 }
 

@@ -72,6 +72,7 @@ impl Shard {
         if guest == account || self.identity.canonical_id(account) != account || showtimes.len() > USER_SHOWTIMES_MAX {
             return Err(Refusal::out_of_bounds("heir", "it is a former self, or the showtimes are too many"));
         }
+        let earlier_ids: Vec<UserId> = self.identity.with_merged_guests(account).collect();
         // A guest belongs to the first account to which they sign in.
         match self.identity.merged_into.get(&guest) {
             Some(first) if *first != account => return Ok(Outcome::Done),
@@ -102,7 +103,7 @@ impl Shard {
                 self.leave_queue(&LeaveQueue { showtime: id, user, ticket }, events).expect("the ticket is waiting");
             }
         }
-        self.extend_bars_to_merged_ids(account, events);
+        self.extend_bars_to_merged_ids(account, &earlier_ids, events);
         Ok(Outcome::Done)
     }
 

@@ -71,11 +71,27 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    /// Ends what the other ids of a barred person had, after they were merged.
-    pub(super) fn apply_bars_after_merge(&mut self, account: UserId) {
+    /// Records in an order's history that a bar has made this amount due for refund.
+    pub(super) fn note_barred_payment(&mut self, order: &OrderView, amount: Money) {
+        let exclusions = self.tour_of(order.showtime).into_iter().flat_map(|tour| self.exclusions_of(tour));
+        let in_force = exclusions.filter(|it| it.view.counts.people > it.view.counts.readmitted);
+        let contact = in_force.max_by_key(|it| it.view.number).map(|it| it.view.contact.clone()).unwrap_or_default();
+        self.note_change(order.order, OrderChanged::PaymentBarred { amount, contact });
+    }
+
+    pub(super) fn tours_that_bar(&self, user: UserId) -> Vec<TourId> {
+        self.tours.keys().copied().filter(|&tour| self.is_barred(tour, user)).collect()
+    }
+
+    /// Ends what the other ids of a barred person had, after they were merged. `barred_before` lists the tours that had
+    /// barred the account already.
+    pub(super) fn apply_bars_after_merge(&mut self, account: UserId, barred_before: &[TourId]) {
         for tour in Vec::from_iter(self.tours.keys().copied()) {
             if let Some(key) = self.bar_on(tour, account) {
                 self.end_participation(key);
+                if !barred_before.contains(&tour) {
+                    self.emit_for(tour.first_round(), Event::BuyerExcluded { exclusion: key.number, user: account });
+                }
             }
         }
     }

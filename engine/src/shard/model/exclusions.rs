@@ -263,20 +263,21 @@ impl Model {
         if user.is_counter_customer() || self.is_barred(tour, user) || was_readmitted {
             return;
         }
-        let mut keys = BTreeSet::new();
-        for order in self.orders_in_tour(tour, user) {
-            keys.extend((order.email != ERASED_ADDRESS).then(|| AddressKey::of_inbox(&order.email).0));
-            keys.extend(self.review.cards.get(&order.order).map(|card| u128::from(card.0)));
-        }
-        self.exclusion_mut(tour, number).people.insert(user, ModelExcludedPerson { keys, ..Default::default() });
+        self.exclusion_mut(tour, number).people.insert(user, ModelExcludedPerson::default());
         self.end_participation(key);
         self.counts_mut(key).people += 1;
         self.emit_for(tour.first_round(), Event::BuyerExcluded { exclusion: number, user });
     }
 
-    /// Ends a person's waitlist entries, places, baskets and unpaid orders.
+    /// Bars a person's addresses and cards, and ends their waitlist entries, places, baskets and unpaid orders.
     pub(super) fn end_participation(&mut self, key: RecordKey) {
         let tour = key.tour;
+        let mut keys = BTreeSet::new();
+        for order in self.orders_in_tour(tour, key.user) {
+            keys.extend((order.email != ERASED_ADDRESS).then(|| AddressKey::of_inbox(&order.email).0));
+            keys.extend(self.review.cards.get(&order.order).map(|card| u128::from(card.0)));
+        }
+        self.record_mut(key).keys.extend(keys);
         let ids = self.linked_users(key.user);
         for date in self.dates(tour) {
             for &user in &ids {
@@ -354,7 +355,10 @@ impl Model {
                 self.record_mut(key).places.retain(|other| *other != place);
             }
         }
-        self.emit_for(key.tour.first_round(), Event::BuyerReadmitted { exclusion: key.number, user: key.user });
+        if !self.is_barred(key.tour, key.user) {
+            let user = self.owning_account(key.user);
+            self.emit_for(key.tour.first_round(), Event::BuyerReadmitted { exclusion: key.number, user });
+        }
     }
 
     pub(super) fn has_running_exclusion(&self, tour: TourId) -> bool {

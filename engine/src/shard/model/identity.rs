@@ -271,6 +271,7 @@ impl Model {
         if former == heir || self.owning_account(heir) != heir || showtimes.len() > 200 {
             return Err(bounds("heir", "it is a former self, or the showtimes are too many"));
         }
+        let barred_before = self.tours_that_bar(heir);
         if self.owning_account(former) == former {
             let coming = self.with_merged_guests(former);
             if self.with_merged_guests(heir).len() - 1 + coming.len() > 64 {
@@ -292,7 +293,7 @@ impl Model {
                 }
             }
         }
-        self.apply_bars_after_merge(heir);
+        self.apply_bars_after_merge(heir, &barred_before);
         Ok(Outcome::Done)
     }
 

@@ -526,6 +526,9 @@ impl Model {
             };
             if amount.amount > 0 {
                 self.emit_for(showtime, Event::RefundDue { order: args.order, amount, reason: reason.into() });
+                if reason == BUYER_EXCLUDED {
+                    self.note_barred_payment(&order, amount);
+                }
             }
             self.plan_refund(args.order, None);
         }

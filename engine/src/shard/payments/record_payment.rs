@@ -6,8 +6,8 @@ use crate::shard::Shard;
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, exceeds_currency_limit};
 use crate::shard::orders::{BUYER_EXCLUDED, ENTRY_ENDED};
 use crate::{
-    CancelOrder, CardHash, Event, Money, OrderId, OrderState, OrderView, Outcome, PaymentOutcome, PaymentView,
-    RecordCardPayment, RecordPayment, Refusal, SaleCause, Timestamp, TransactionKind,
+    CancelOrder, CardHash, Event, Money, OrderChanged, OrderId, OrderState, OrderView, Outcome, PaymentOutcome,
+    PaymentView, RecordCardPayment, RecordPayment, Refusal, SaleCause, Timestamp, TransactionKind,
 };
 
 /// Validates the currency and amount of a payment or refund. For refunds, `min` is 1.
@@ -220,6 +220,10 @@ impl Shard {
                 let amount = if settles { self.offset_shortfall(id, amount) } else { amount };
                 if amount.amount > 0 {
                     events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
+                    if reason == BUYER_EXCLUDED {
+                        let contact = self.contact_for_objections(showtime);
+                        self.record_order_change(id, OrderChanged::PaymentBarred { amount, contact });
+                    }
                 }
                 self.plan_refund(id, None);
             }

@@ -323,6 +323,33 @@ fn account_that_adopts_a_barred_guest_loses_its_place() {
 }
 
 #[test]
+fn account_that_adopts_barred_guests_is_excluded_and_readmitted_once() {
+    check(expect![[r#"
+        tour fifo                   => created
+        1s org tour exclude ann cat => exclusion 1
+        2s bob people adopt ann     => done
+        2s bob people adopt ann     => done
+        2s bob people adopt cat     => done
+        3s org tour undo 1          => done
+        4s org see announcements    => ann excluded, cat excluded, bob excluded, bob readmitted
+    "#]]);
+}
+
+#[test]
+fn account_that_adopts_a_barred_guest_has_its_card_barred() {
+    check(expect![[r#"
+        tour fifo                => created
+        1s bob join              => #1 called
+        1s bob buys A1 card=7    => o1 completed: A1, 5000, captured 5000
+        2s org tour exclude ann  => exclusion 1
+        3s bob people adopt ann  => done
+        4s cat join              => #2 called
+        4s cat buys A2 card=7    => o2 refundDue: A2, 5000, captured 5000, due 5000
+        4s org see objections o2 => 5000 at help@example.org
+    "#]]);
+}
+
+#[test]
 fn account_gets_back_the_better_place_of_a_barred_guest() {
     check(expect![[r#"
         tour fifo room=1         => created

@@ -192,6 +192,22 @@ impl World {
         };
         match words[0] {
             "queue" => self.queue_text(),
+            "announcements" => {
+                let announcement = |record: &EventRecord| match record.event {
+                    Event::BuyerExcluded { user, .. } => Some(format!("{} excluded", user_name(user))),
+                    Event::BuyerReadmitted { user, .. } => Some(format!("{} readmitted", user_name(user))),
+                    _ => None,
+                };
+                list(shard.events(1, 1_000).unwrap().iter().filter_map(announcement), ", ")
+            }
+            "objections" => {
+                let order = OrderId::new(GROUP, rest[0][1..].parse().unwrap());
+                let objection = |note: OrderNote| match note.change {
+                    OrderChanged::PaymentBarred { amount, contact } => Some(format!("{} at {contact}", amount.amount)),
+                    _ => None,
+                };
+                list(shard.order_notes(order).into_iter().filter_map(objection), ", ")
+            }
             "history" => list(self.places_of(user).iter().map(place_text), "; "),
             "reached" => times(|place| place.reached_at),
             "deadline" => times(|place| place.ticket.claim_by),

@@ -506,6 +506,7 @@ fn note_view(
         OrderChanged::Resent { to } if was_unpaid(order, note.at) => ("resent-bank-details", None, to),
         OrderChanged::Resent { to } => ("resent", None, to),
         OrderChanged::Bounced { address, .. } => ("bounced", None, address),
+        OrderChanged::PaymentBarred { .. } => ("payment-barred", None, String::new()),
     };
     let at = at(note.at);
     let is_earlier = |happened: &&OrderHistoryEntry| match (&happened.what, &happened.at) {
