@@ -155,3 +155,10 @@ pub struct ExclusionNotice {
     /// The address and language that they gave in a queue, or else with their latest order. An account's own comes first.
     pub email: Option<(String, LanguageCode)>,
 }
+
+impl ExclusionNotice {
+    /// Whether the exclusion has refunded tickets of theirs, or still will. A finished one leaves them those that they have.
+    pub fn loses_tickets(&self) -> bool {
+        self.refunded_tickets > 0 || self.tickets > 0 && self.exclusion.stage != ExclusionStage::Finished
+    }
+}

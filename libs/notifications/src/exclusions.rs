@@ -40,7 +40,7 @@ fn excluded_view(booking: &BookingDetails, notice: &ExclusionNotice) -> EmailVie
     if notice.tickets > 0 && booking.now < exclusion.refund_at {
         let when = words.zoned_date(&booking.local_time(exclusion.refund_at));
         view.paragraphs.push(vec![words.say("email-excluded-refund-at", &[("when", &when)])]);
-    } else if notice.tickets > 0 || notice.refunded_tickets > 0 {
+    } else if notice.loses_tickets() {
         view.paragraphs.push(vec![words.word("email-excluded-refund-now")]);
     }
     view.said.push(words.say("email-excluded-contest", &[("contact", &exclusion.contact)]));

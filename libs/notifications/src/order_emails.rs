@@ -19,6 +19,8 @@ use vestibule_payments::bank::reference;
 
 /// The engine's reason for a refund that is due because a payment does not settle its order.
 const WRONG_AMOUNT: &str = "the amount is not that of the order";
+/// The engine's reason for refunding a payment whose buyer, address or card a tour has barred.
+const BUYER_EXCLUDED: &str = "the buyer is excluded from the sale";
 /// The engine's reasons for the refunds of a voided sale and of an exchange, which have their own emails.
 const COUNTER_REASONS: [&str; 2] = ["the sale was voided", "the seats were exchanged"];
 
@@ -61,7 +63,15 @@ impl Composer {
         }
         let booking = self.facts(&found.bought, found.link, language_of(found.language)).await?;
         let seating = self.reader().showtime_seats(order.showtime).await?;
-        let facts = OrderFacts { order, history: &history, booking: &booking, seating: &seating, at: record.at };
+        let barred = self.barred_payment(id, record).await?;
+        let facts = OrderFacts {
+            order,
+            history: &history,
+            booking: &booking,
+            seating: &seating,
+            barred: barred.as_ref(),
+            at: record.at,
+        };
         let occasion = match record.event {
             Event::BuyerInformed { news, .. } => self.news_reason(news, &facts).await?,
             ref event => facts.reason(event),
@@ -70,6 +80,22 @@ impl Composer {
         let mut email = self.compose_for(&record.event, booking, &occasion, order.email.clone()).await?;
         email.order = Some((id, self.reader().keys().await?.1.tag(id)));
         Ok(Some(email))
+    }
+
+    /// The barred payment that caused this event, if any.
+    async fn barred_payment(&self, id: OrderId, record: &EventRecord) -> Result<Option<BarredPayment>, ComposeError> {
+        match &record.event {
+            Event::OrderCanceled { .. } => {}
+            Event::RefundDue { reason, .. } if reason == BUYER_EXCLUDED => {}
+            _ => return Ok(None),
+        }
+        let notes = self.cluster().order(id, order_part::Notes).await?.unwrap_or_default();
+        Ok(notes.into_iter().find_map(|note| match note.change {
+            OrderChanged::PaymentBarred { amount, contact } if note.at == record.at => {
+                Some(BarredPayment { amount, contact })
+            }
+            _ => None,
+        }))
     }
 
     /// Whether a refund was paid out as part of a void or an exchange.
@@ -139,6 +165,12 @@ fn manual_refund(history: &PaymentHistory, id: PaymentId) -> Option<&Transaction
     })
 }
 
+/// The fields of [`OrderChanged::PaymentBarred`].
+struct BarredPayment {
+    amount: Money,
+    contact: String,
+}
+
 /// An order as it is now, and the time of the event that the email is about.
 #[derive(Clone, Copy)]
 struct OrderFacts<'a> {
@@ -146,6 +178,7 @@ struct OrderFacts<'a> {
     history: &'a PaymentHistory,
     booking: &'a BookingDetails,
     seating: &'a ShowtimeSeats,
+    barred: Option<&'a BarredPayment>,
     at: Timestamp,
 }
 
@@ -186,10 +219,13 @@ impl OrderFacts<'_> {
             Event::RefundDue { amount, ref reason, .. } if reason == RETURN_REASON => Some(self.returned(amount)),
             // A return with a refund is announced for its `RefundDue`.
             Event::PassesReturned { amount, .. } if amount.amount == 0 => Some(self.returned(amount)),
-            Event::RefundDue { amount, .. } => self.refund_due(amount),
+            Event::RefundDue { amount, .. } => match self.barred {
+                Some(barred) => self.barred_refund(amount, &barred.contact),
+                None => self.refund_due(amount),
+            },
             // A late payment may have completed the order after all.
             Event::OrderCanceled { .. } | Event::OrderExpired { .. } if order.state == OrderState::Completed => None,
-            Event::OrderCanceled { .. } | Event::OrderExpired { .. } => match self.repayment(self.money_held()) {
+            Event::OrderCanceled { .. } | Event::OrderExpired { .. } => match self.repayment(self.money_to_return()) {
                 Some(back) => Some(EmailReason::Refund(back)),
                 None if !self.history.awaits_transfer || self.is_unpaid() => None,
                 None if matches!(event, Event::OrderExpired { .. }) => Some(EmailReason::Lapsed),
@@ -281,6 +317,24 @@ impl OrderFacts<'_> {
             None => 0,
         };
         self.repayment(amount).filter(|_| !self.is_unpaid() && all >= amount.amount).map(EmailReason::Refund)
+    }
+
+    /// Like [`Self::refund_due`], but says that a bar is the cause, and whom to ask. The reader may be innocent, so it gives
+    /// no exclusion's reason.
+    fn barred_refund(&self, amount: Money, contact: &str) -> Option<EmailReason> {
+        let Some(EmailReason::Refund(back)) = self.refund_due(amount) else { return None };
+        let mut lines = vec![back.sentence(self.booking)];
+        if !contact.is_empty() {
+            lines.push(self.booking.words().say("email-excluded-contest", &[("contact", contact)]));
+        }
+        self.notice("payment-barred", lines)
+    }
+
+    /// What the end of an unpaid order gives back, apart from a barred payment, which has its own email.
+    fn money_to_return(&self) -> Money {
+        let held = self.money_held();
+        let barred = self.barred.filter(|it| it.amount.currency == held.currency);
+        Money { amount: held.amount - barred.map_or(0, |it| it.amount.amount), ..held }
     }
 
     fn is_unpaid(&self) -> bool {

@@ -6,7 +6,7 @@ use crate::email::{Email, blank_view};
 use crate::error::ComposeError;
 use crate::waitlist_offer::SHORT_TITLE_LEN;
 use vestibule_engine::{
-    EntryEnding, Event, EventRecord, GetBuyerContact, GetEndedWaitlistEntry, GetWaitlistEntry, News,
+    EntryEnding, Event, EventRecord, GetBuyerContact, GetEndedWaitlistEntry, GetExclusionNotice, GetWaitlistEntry, News,
 };
 use vestibule_web::views::{EmailButton, EmailView};
 
@@ -30,6 +30,7 @@ impl Composer {
         let Some(showtime) = record.showtime else { return Ok(None) };
         let contact_of = async |entry| self.cluster().read(GetWaitlistEntry(entry)).await.map(|found| found?.contact);
         let mut ending = None;
+        let mut exclusion = None;
         let (kind, contact) = match record.event {
             Event::WaitlistInformed { user, news: News::CalledOff, .. } => {
                 ("canceled", self.cluster().read(GetBuyerContact(showtime, user)).await?)
@@ -43,6 +44,14 @@ impl Composer {
                     return Ok(None);
                 };
                 ending = Some(key_of(ended.ending));
+                if ended.ending == EntryEnding::Excluded
+                    && let Some(tour) = showtime.tour()
+                {
+                    // The entry's address may be the buyer's only one, and the email about the exclusion does not know it.
+                    let notice = self.cluster().read(GetExclusionNotice(tour, user)).await?;
+                    let current = notice.filter(|it| it.readmitted_at.is_none() && !it.exclusion.is_erased);
+                    exclusion = current.map(|it| it.exclusion);
+                }
                 (if ended.ending == EntryEnding::Canceled { "canceled" } else { "unlisted" }, Some(ended.contact))
             }
             _ => return Ok(None),
@@ -62,12 +71,20 @@ impl Composer {
         let text = format!("{} {link}", subject(&show.title.chars().take(SHORT_TITLE_LEN).collect::<String>()));
         let reason = (matches!(kind, "moved" | "canceled") && !show.reason.is_empty())
             .then(|| words.say("email-reason", &[("reason", &show.reason)]));
+        let mut said = Vec::from_iter(reason);
+        if let Some(exclusion) = &exclusion {
+            said.push(
+                words.say("email-excluded-text", &[("show", &show.title), ("house", &booking.organisation.name)]),
+            );
+            said.push(words.say("email-reason", &[("reason", &exclusion.reason)]));
+            said.push(words.say("email-excluded-contest", &[("contact", &exclusion.contact)]));
+        }
         let view = EmailView {
             head: words.word(&format!("email-waitlist-{kind}-head")),
             paragraphs: vec![vec![words.word(&format!("email-waitlist-{}-text", ending.unwrap_or(kind)))]],
-            said: reason.into_iter().collect(),
+            said,
             show: vec![show.title.clone(), date.clone(), show.location.clone()],
-            button: (kind != "canceled")
+            button: (kind != "canceled" && exclusion.is_none())
                 .then(|| EmailButton { label: words.word("email-waitlist-button"), url: booking.link.clone() }),
             foot: booking.contact_sentence().into_iter().collect(),
             ..blank_view(&booking.organisation, language, subject(&show.title))

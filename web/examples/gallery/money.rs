@@ -107,6 +107,9 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         pay.repayment = Some(repayment);
         pay.unbought = unbought;
     }
+    let barred = add_variant(samples, &refunding, "barred").view::<Order>();
+    barred.unbought = Some("barred");
+    barred.objection_contact = "fans@example.com".to_owned();
     for step in ["open", "bank", "over"] {
         let notices = "late".to_owned();
         let refunds = "arrive".to_owned();

@@ -50,7 +50,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         at: moment(OPENING),
         after: 1,
     };
-    order.notes = vec![note("resent"), note("bounced")];
+    order.notes = vec![note("resent"), note("bounced"), note("payment-barred")];
     let unpaid = find_name(samples, |it: &OrganiserOrder| !it.payee.is_empty());
     let sample = add_variant(samples, &unpaid, "resent");
     sample.frame.channels = enabled_channels(true, false);

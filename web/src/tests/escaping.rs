@@ -116,6 +116,7 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
             texts.for_each(|place| *place = other());
         }
         change_with_text(&mut order.show, text);
+        order.objection_contact = other();
         order.exclusion.iter_mut().for_each(|exclusion| exclusion_with_text(exclusion, text));
         order.directions.address.iter_mut().chain(&mut order.directions.access).for_each(|text| *text = other());
         order.email_form.rejected.iter_mut().for_each(|text| *text = other());

@@ -83,8 +83,10 @@ pub struct Order {
     pub awaited: Option<Awaited>,
     /// Whether money may still arrive for an order that has ended.
     pub may_arrive: bool,
-    /// Why a payment resulted in no tickets: `late` or `canceled`.
+    /// Why a payment resulted in no tickets: `late`, `canceled` or `barred`.
     pub unbought: Option<&'static str>,
+    /// Where the buyer can object to a barred payment. Otherwise empty.
+    pub objection_contact: String,
     /// The refund status, if it needs explaining: `pending`, `failed` or `by_hand`.
     pub repayment: Option<&'static str>,
     /// The form that corrects the email address of an unpaid order.

@@ -51,15 +51,14 @@ async fn load(
     zone: Option<&str>,
 ) -> Option<OwnExclusion> {
     let Ok(Ok(Some(notice))) = tokio::time::timeout(TIMEOUT, read).await else { return None };
-    let ExclusionNotice { exclusion, readmitted_at: None, ticket, tickets, refunded_tickets, .. } = *notice else {
-        return None;
-    };
+    let concerns_tickets = notice.loses_tickets();
+    let ExclusionNotice { exclusion, readmitted_at: None, ticket, tickets, .. } = *notice else { return None };
     let is_refund_ahead = tickets > 0 && now < exclusion.refund_at;
     Some(OwnExclusion {
         reason: exclusion.reason,
         contact: exclusion.contact,
         reference: ticket.and_then(TicketId::reference),
         refund_at: is_refund_ahead.then(|| moment(exclusion.refund_at, zone)),
-        concerns_tickets: tickets > 0 || refunded_tickets > 0,
+        concerns_tickets,
     })
 }

@@ -46,6 +46,7 @@ pub(super) struct PaymentProgress {
     pub(super) awaited: Option<Awaited>,
     pub(super) may_arrive: bool,
     pub(super) unbought: Option<&'static str>,
+    pub(super) objection_contact: String,
     pub(super) repayment: Option<&'static str>,
     /// The message for the top of the page.
     pub(super) notice: Option<Notice>,
@@ -60,8 +61,10 @@ pub(super) async fn progress(
     let order = &found.view.order;
     let payment_history = &found.view.payment_history;
     if order.state != OrderState::PendingPayment {
+        let (unbought, objection_contact) = unfulfilled_reason(visit, found).await.unzip();
         return PaymentProgress {
-            unbought: unfulfilled_reason(visit, found).await,
+            unbought,
+            objection_contact: objection_contact.unwrap_or_default(),
             may_arrive: found.view.payment.is_some() || payment_history.awaits_transfer,
             repayment: found
                 .repayment
@@ -92,16 +95,26 @@ pub(super) async fn progress(
     PaymentProgress { awaited, notice: is_abandoned.then_some(Notice::PaymentUnfinished), ..PaymentProgress::default() }
 }
 
-/// Why a payment bought no tickets, if that is the reason for its refund.
-async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option<&'static str> {
+/// Why a payment bought no tickets, if that is the reason for its refund. For a bar, also where to object.
+async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option<(&'static str, String)> {
     let order = &found.view.order;
     let payment_history = &found.view.payment_history;
-    if order.state == OrderState::Completed || payment_history.transactions.is_empty() {
+    let has_transactions = !payment_history.transactions.is_empty();
+    // A provider that answers at once may leave no transaction, but a tour can bar its payments too.
+    if order.state == OrderState::Completed || !has_transactions && order.showtime.tour().is_none() {
         return None;
     }
     let notes = visit.app.back_office.list_order_notes(order).await.ok()?;
     let had_tickets = notes.iter().any(|note| matches!(note.change, OrderChanged::Refunded { .. }));
-    (!had_tickets).then_some(if payment_history.was_canceled { "canceled" } else { "late" })
+    if had_tickets {
+        return None;
+    }
+    let barred = notes.into_iter().rev().find_map(|note| match note.change {
+        OrderChanged::PaymentBarred { contact, .. } => Some(("barred", contact)),
+        _ => None,
+    });
+    let reason = if payment_history.was_canceled { "canceled" } else { "late" };
+    barred.or_else(|| has_transactions.then_some((reason, String::new())))
 }
 
 fn invoice(

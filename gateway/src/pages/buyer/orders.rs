@@ -315,6 +315,7 @@ pub(super) fn order_page<'a>(
             awaited: payment.awaited,
             may_arrive: payment.may_arrive,
             unbought: payment.unbought,
+            objection_contact: payment.objection_contact,
             repayment: payment.repayment,
             email_form,
             receipts,

@@ -1,7 +1,8 @@
 //! The emails about exclusions and restored turns, and the references in a tour's other emails.
 
+use crate::support::identity::PASSWORD;
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
-use crate::support::shop::{DAY, HOUR, ORGANISATION, SECOND};
+use crate::support::shop::{DAY, HOUR, ORGANISATION, SECOND, text};
 use crate::support::tour::{IN_AN_HOUR, OPEN_NOW, Tour};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -157,7 +158,7 @@ async fn guests_cannot_flood_an_address_with_their_exclusions() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn ended_waitlist_entry_is_announced_without_the_reason() {
+async fn guest_with_only_a_waitlist_entry_is_told_why_and_whom_to_ask() {
     let fixture = RelayFixture::open().await;
     let tour = Tour::open(&fixture.world).await;
     tour.block_all(0).await;
@@ -168,7 +169,50 @@ async fn ended_waitlist_entry_is_announced_without_the_reason() {
 
     exclude(&tour, ANN, DAY).await;
     let [email] = fixture.expect_emails().await;
-    assert_contains_all(&email.text, &["The organiser has ended your entry"]);
+    assert_contains_all(&email.text, &["The organiser has ended your entry", "has excluded you", REASON, CONTACT]);
+    assert!(!email.html.contains("<b>one"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn account_that_adopts_an_excluded_guest_is_told_and_its_address_is_barred() {
+    let fixture = RelayFixture::open().await;
+    let tour = Tour::open(&fixture.world).await;
+    fixture.person(ANN).await;
+    let guest = tour.admit().await;
+    exclude(&tour, &reference(&guest.ticket), DAY).await;
+    let [] = fixture.expect_emails().await;
+
+    fixture.world.ok(&guest.access, "POST /auth/login", json!({"email": ANN, "password": PASSWORD})).await;
+    let [email] = fixture.expect_emails().await;
+    assert_eq!(email.to, ANN);
+    assert_contains_all(&email.text, &[REASON, CONTACT]);
+    tour.order(&tour.admit().await, 0, 1, ANN).await.expect_problem(403, "excluded");
+
+    undo(&tour).await;
+    let [email] = fixture.expect_emails().await;
+    assert_eq!([&*email.to, &*email.subject], [ANN, "You can take part again: Hamlet"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn payment_with_a_barred_card_gets_one_email_with_the_contact_but_not_the_reason() {
+    let fixture = RelayFixture::open().await;
+    let tour = Tour::open(&fixture.world).await;
+    tour.staff(&format!("PATCH /tours/{}", tour.id), json!({"review": true})).await;
+    let pay_with_shared_card = async |email: &str| {
+        let buyer = tour.admit().await;
+        let order = text(&tour.order(&buyer, 0, 1, email).await.expect(StatusCode::CREATED)["orderId"]);
+        let card = json!({"method": {"type": "card", "token": "tok_ok_shared"}});
+        fixture.world.ok(&buyer.access, &format!("POST /orders/{order}/payments"), card).await;
+    };
+    pay_with_shared_card(ANN).await;
+    let [_tickets] = fixture.expect_emails().await;
+    exclude(&tour, ANN, DAY).await;
+    let [_excluded] = fixture.expect_emails().await;
+
+    pay_with_shared_card("bob@example.org").await;
+    let [email] = fixture.expect_emails().await;
+    assert_eq!(email.to, "bob@example.org");
+    assert_contains_all(&email.text, &["has blocked its card", "We’re refunding", CONTACT]);
     assert!(!email.text.contains(REASON), "{}", email.text);
 }
 

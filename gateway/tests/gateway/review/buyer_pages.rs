@@ -29,6 +29,10 @@ async fn joined<'a>(tour: &Tour<'a>) -> Browser<'a> {
 
 /// A new visitor who has sent the checkout form for this seat of the first date.
 async fn ordered<'a>(tour: &Tour<'a>, seat: &str, email: &str) -> Browser<'a> {
+    ordered_with_card(tour, seat, email, "tok_ok").await
+}
+
+async fn ordered_with_card<'a>(tour: &Tour<'a>, seat: &str, email: &str, card: &str) -> Browser<'a> {
     let round = path_of(&tour.rounds[0]);
     let date = path_of(&tour.dates[0]);
     let mut browser = joined(tour).await;
@@ -38,7 +42,7 @@ async fn ordered<'a>(tour: &Tour<'a>, seat: &str, email: &str) -> Browser<'a> {
     browser.open(&date).await;
     browser.submit(&format!("{date}/hold"), &[("seats", seat)]).await;
     let hold = browser.open(&format!("{date}?pay=1")).await.hold();
-    let fields = [("name", "Ann Byrne"), ("email", email), ("card", "tok_ok")];
+    let fields = [("name", "Ann Byrne"), ("email", email), ("card", card)];
     browser.submit(&format!("/holds/{hold}/order"), &fields).await;
     browser
 }
@@ -157,6 +161,19 @@ async fn barred_address_is_refused_without_another_person_s_reason() {
 
     let page = ordered(&tour, "Circle-A-1", "one@tout.example").await.page;
     assert!(page.expect(403, "checkout").contains(BARRED_DETAILS) && !page.contains(REASON), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn barred_card_is_explained_without_another_person_s_reason() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    switch_review_on(&tour).await;
+    ordered_with_card(&tour, "Stalls-A-1", "one@tout.example", "tok_ok_shared").await.page.expect(200, "paid");
+    exclude(&tour, &["one@tout.example"]).await;
+
+    let page = ordered_with_card(&tour, "Circle-A-1", "fan@example.org", "tok_ok_shared").await.page;
+    assert_contains_all(&page.html, &["has blocked its card", CONTACT]);
+    assert!(!page.contains(EXCLUDED) && !page.contains(REASON), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
