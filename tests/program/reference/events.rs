@@ -179,7 +179,10 @@ fn example(kind: &str) -> (Event, &'static str) {
             Event::BuyerExcluded { exclusion: ExclusionNumber(1), user },
             "Staff excluded a buyer from a tour. `showtimeId` is its first round. Refunds follow separately.",
         ),
-        (Event::BuyerReadmitted { exclusion: ExclusionNumber(1), user }, "Staff undid the exclusion of a buyer."),
+        (
+            Event::BuyerReadmitted { exclusion: ExclusionNumber(1), user },
+            "Staff lifted a buyer's last exclusion. An account stands for the guests that were merged into it.",
+        ),
     ];
     examples.into_iter().find(|(event, _)| event.kind() == kind).unwrap_or_else(|| panic!("add an example of {kind}"))
 }
