@@ -140,8 +140,8 @@ pub(crate) struct LimitArgs {
     /// guesses of codes, passwords and ticket links are limited per address, because all buyers may share a CDN's.
     #[arg(long, env = "VESTIBULE_TRUSTED_PROXIES", value_name = "ADDRESSES", value_delimiter = ',')]
     pub(crate) trusted_proxies: Vec<String>,
-    /// Header in which a trusted proxy rates each request, such as `cf-bot-score`. Tours with review store its first four
-    /// characters as the buyer's label. The proxy must overwrite the header, and `--trusted-proxies` must name the proxy.
+    /// Header in which a trusted proxy rates each request, such as `cf-bot-score`. Tours with review store a keyed hash
+    /// of it as the buyer's label. The proxy must overwrite the header, and `--trusted-proxies` must name the proxy.
     #[arg(long, env = "VESTIBULE_REVIEW_LABEL_HEADER", value_name = "NAME")]
     pub(crate) review_label_header: Option<String>,
     /// Rate limit per IP address with `--trusted-proxies`, in requests per minute. An IPv6 /64 counts as one address, and

@@ -13,7 +13,8 @@ use utoipa::ToSchema;
 pub struct SignalGroupBody {
     /// Stands for the value in filters and exclusions. It means nothing in another tour.
     pub value: String,
-    /// The mail domain or the label. `null` for a network or a card, and for a domain that no member's account shows.
+    /// The mail domain, or a label that is a number from 0 to 100. `null` for any other group, and for a domain that no
+    /// member's account shows.
     pub name: Option<String>,
     /// The places that were taken in all rounds, including those that have ended.
     pub places: u64,

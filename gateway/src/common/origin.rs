@@ -3,15 +3,16 @@
 //! Only the edge knows which proxies to believe, and only the queue service knows whether the tour has review on. The
 //! origin is task-local, so that the pages and routes between them need not pass it on.
 
+use http::HeaderValue;
 use std::net::IpAddr;
 
 /// What the edge has verified about a request. It has no `Debug`, because no log may show the address.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Origin {
     /// The client's IP address, if the gateway knows its proxies.
     pub(crate) address: Option<IpAddr>,
-    /// See [`Signals::label`](vestibule_engine::Signals::label).
-    pub(crate) label: [u8; 4],
+    /// What a trusted proxy said about the request. It is never empty.
+    pub(crate) label: Option<HeaderValue>,
 }
 
 tokio::task_local!(static ORIGIN: Origin);
@@ -23,5 +24,5 @@ pub(crate) fn scope<F: Future>(origin: Origin, request: F) -> impl Future<Output
 
 /// The origin of the current request. Nothing is known about it outside a [`scope`].
 pub(crate) fn current() -> Origin {
-    ORIGIN.try_with(|origin| *origin).unwrap_or_default()
+    ORIGIN.try_with(Origin::clone).unwrap_or_default()
 }

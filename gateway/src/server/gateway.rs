@@ -197,7 +197,7 @@ impl Gateway {
         Ok(self)
     }
 
-    /// Makes tours with review store the start of this header, such as `cf-bot-score`, as a buyer's label. Only
+    /// Makes tours with review store a keyed hash of this header, such as `cf-bot-score`, as a buyer's label. Only
     /// [trusted proxies](Self::with_trusted_proxies) are believed, so name them first. Only the first call takes effect.
     pub fn with_review_label_header(self, name: &str) -> Result<Self, GatewayError> {
         let invalid = |detail| GatewayError { code: "invalid_review_label_header".to_owned(), detail };

@@ -37,33 +37,10 @@ impl Origins {
         if proxies.contains(peer.to_canonical())
             && let Some(name) = self.label_header.get()
             && let Some(value) = request.headers.get_all(name).iter().next_back()
+            && !value.is_empty()
         {
-            origin.label = parse_label(value.as_bytes());
+            origin.label = Some(value.clone());
         }
         Some(origin)
-    }
-}
-
-/// The first four bytes, padded with zeros. All zeros unless they are printable ASCII.
-fn parse_label(value: &[u8]) -> [u8; 4] {
-    let mut label = [0; 4];
-    let start = &value[..value.len().min(label.len())];
-    if start.iter().all(|byte| (b' '..=b'~').contains(byte)) {
-        label[..start.len()].copy_from_slice(start);
-    }
-    label
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn label_is_the_printable_start_of_a_value() {
-        assert_eq!(&parse_label(b"1"), b"1\0\0\0");
-        assert_eq!(&parse_label("automatis\u{e9}".as_bytes()), b"auto");
-        for value in ["", "a\tb", "\u{e9}"] {
-            assert_eq!(parse_label(value.as_bytes()), [0; 4], "{value:?}");
-        }
     }
 }

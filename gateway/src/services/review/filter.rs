@@ -1,9 +1,13 @@
 //! Signals as pages and the API name them.
 
 use crate::common::error::{ServiceError, out_of_bounds};
+use std::collections::BTreeMap;
 use vestibule_api::words;
 use vestibule_engine::{SignalFilter, SignalKind, Signals};
 use vestibule_notifications::links::SignalKey;
+
+/// The highest bot score that a CDN gives.
+const BOT_SCORE_MAX: u8 = 100;
 
 fn name_of(kind: SignalKind) -> &'static str {
     words::SignalKind::from(kind).as_str()
@@ -46,23 +50,16 @@ pub(super) fn require_signal(filter: &SignalFilter) -> Result<(), ServiceError> 
     Ok(())
 }
 
-/// The label that has this value.
-pub(super) fn label_text(value: u64) -> String {
-    value.to_be_bytes().into_iter().filter(|byte| (b' '..=b'~').contains(byte)).map(char::from).collect()
+/// The bot scores by their values in the tour of this key. No other label has a name, because only its hash is stored.
+pub(super) fn label_names(key: &SignalKey) -> BTreeMap<u64, String> {
+    let with_value = |name: String| {
+        let signals = Signals { label: key.label(name.as_bytes()), ..Signals::default() };
+        Some((signals.value(SignalKind::Label)?, name))
+    };
+    (0..=BOT_SCORE_MAX).map(|score| score.to_string()).filter_map(with_value).collect()
 }
 
 /// The value of a mail domain in the tour of this key.
 pub(super) fn domain_value(key: &SignalKey, domain: &str) -> Option<u64> {
     Signals { mail_domain: key.mail_domain(domain), ..Signals::default() }.value(SignalKind::MailDomain)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn label_is_named_by_its_bytes() {
-        let signals = Signals { label: *b"a 9\0", ..Signals::default() };
-        assert_eq!(signals.value(SignalKind::Label).map(label_text).as_deref(), Some("a 9"));
-    }
 }

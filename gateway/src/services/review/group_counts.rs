@@ -1,7 +1,7 @@
 //! Counts the largest groups of a signal. The shard only pages out the signals, so that no count delays the sale.
 
 use super::addresses::confirmed_addresses;
-use super::filter::{domain_value, label_text};
+use super::filter::{domain_value, label_names};
 use crate::common::error::ServiceError;
 use crate::common::single_flight::SingleFlight;
 use crate::common::ttl_cache::TtlCache;
@@ -37,7 +37,7 @@ const SAMPLE_CONCURRENCY: usize = 4;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct SignalGroup {
     pub(crate) value: u64,
-    /// The mail domain or the label.
+    /// The mail domain, or the label if it is a bot score.
     pub(crate) name: Option<String>,
     pub(crate) places: u64,
     pub(crate) orders: u64,
@@ -126,7 +126,12 @@ impl GroupCounter {
         };
         match by {
             SignalKind::MailDomain => self.name_domains(cluster, grouping, &mut located).await?,
-            SignalKind::Label => located.iter_mut().for_each(|it| it.group.name = Some(label_text(it.group.value))),
+            SignalKind::Label => {
+                let mut names = label_names(&self.ctx.link_key().await?.signal_key(grouping.tour));
+                for LocatedGroup { group, .. } in &mut located {
+                    group.name = names.remove(&group.value);
+                }
+            }
             SignalKind::Network | SignalKind::Card => {}
         }
         Ok(Arc::new(SignalGroups { counted_at, groups: located.into_iter().map(|it| it.group).collect() }))

@@ -1,6 +1,6 @@
 //! The groups of a tour's places and orders, and their members.
 
-use super::filter::{domain_value, label_text, require_signal};
+use super::filter::{domain_value, label_names, require_signal};
 use super::group_counts::{Grouping, SignalGroups};
 use super::people::{PersonPage, describe_people};
 use super::service::{ReviewService, page_len, parse_cursor};
@@ -32,7 +32,10 @@ impl ReviewService {
         claimed: Option<&str>,
     ) -> Result<Option<String>, ServiceError> {
         match (kind, claimed) {
-            (SignalKind::Label, _) => Ok(Some(label_text(value))),
+            (SignalKind::Label, _) => {
+                let key = self.ctx.link_key().await?.signal_key(tour);
+                Ok(label_names(&key).remove(&value))
+            }
             (SignalKind::MailDomain, Some(domain)) => {
                 let key = self.ctx.link_key().await?.signal_key(tour);
                 Ok((domain_value(&key, domain) == Some(value)).then(|| domain.to_lowercase()))

@@ -1,11 +1,12 @@
 //! Collecting signals and cards: their sources, whom the gateway believes, and what must never be stored.
 
+use super::fixture::between;
 use crate::support::World;
-use crate::support::browser::Browser;
+use crate::support::browser::{Browser, signed_in};
 use crate::support::identity::PASSWORD;
 use crate::support::notifications::RelayFixture;
 use crate::support::protocols::v1;
-use crate::support::shop::{MINUTE, SECOND, SERVICES, text};
+use crate::support::shop::{MINUTE, ORGANISATION, SECOND, SERVICES, lines, text};
 use crate::support::tour::{Buyer, Tour};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -16,13 +17,14 @@ use vestibule_engine::{
 };
 use vestibule_fakes::Fake;
 use vestibule_gateway::Gateway;
-use vestibule_notifications::links::LinkKey;
+use vestibule_notifications::links::{LinkKey, SignalKey};
 
 const PROXY: &str = "10.0.0.1";
 const TOUT: &str = "203.0.113.7";
 const FAN: &str = "198.51.100.4";
 const FORWARDED: &str = "x-forwarded-for";
 const LABEL: &str = "cf-bot-score";
+const TLS_FINGERPRINT: &str = "t13d1516h2_8daaf6152771_02713d6af862";
 const CARD: &str = "Xt5EWLLDS7FJjR1c";
 
 fn behind_proxy(world: &World) -> World {
@@ -63,9 +65,13 @@ async fn networks(tour: &Tour<'_>) -> Vec<u64> {
     stored(tour.world, &tour.id, SignalKind::Network).await
 }
 
-async fn labels(tour: &Tour<'_>) -> Vec<String> {
-    let label = |value: u64| String::from_utf8_lossy(&value.to_be_bytes()).replace('\0', "");
-    stored(tour.world, &tour.id, SignalKind::Label).await.into_iter().map(label).collect()
+async fn labels(tour: &Tour<'_>) -> Vec<u64> {
+    stored(tour.world, &tour.id, SignalKind::Label).await
+}
+
+async fn signal_key(tour: &Tour<'_>) -> SignalKey {
+    let keys = tour.world.calls().read(GetPassKeys).await.unwrap();
+    LinkKey::new(&keys[0]).signal_key(tour.id.parse().unwrap())
 }
 
 /// The card of each paid order, oldest first.
@@ -153,13 +159,40 @@ async fn buyer_cannot_choose_their_network_or_label() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn label_is_the_start_of_the_last_value_from_a_trusted_proxy() {
+async fn label_is_a_keyed_hash_of_the_whole_last_value_from_a_trusted_proxy() {
     let world = behind_proxy(&World::new());
     let tour = reviewed_tour(&world).await;
+    *world.cluster.log.lock() = Some(Vec::new());
     join(&tour, PROXY, &[(LABEL, "99"), (LABEL, "1")]).await;
-    join(&tour, PROXY, &[(LABEL, "automated")]).await;
-    join(&tour, PROXY, &[(LABEL, "\u{e9}")]).await;
-    assert_eq!(labels(&tour).await, ["1", "auto"]);
+    for label in ["1", TLS_FINGERPRINT, TLS_FINGERPRINT, &format!("{TLS_FINGERPRINT}0"), "\u{e9}", ""] {
+        join(&tour, PROXY, &[(LABEL, label)]).await;
+    }
+    assert_eq!(groups(labels(&tour).await), [0, 0, 1, 1, 2, 3], "an empty value is no label");
+
+    let hash = signal_key(&tour).await.label(TLS_FINGERPRINT.as_bytes());
+    let log = world.cluster.log.lock().take().unwrap();
+    assert!(log.windows(4).any(|bytes| bytes == hash));
+    assert!(!log.windows(4).any(|bytes| TLS_FINGERPRINT.as_bytes().starts_with(bytes)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_bot_score_gives_its_group_a_name() {
+    let world = behind_proxy(&World::new());
+    let tour = reviewed_tour(&world).await;
+    for (label, places) in [("0", 5), ("100", 4), ("101", 3), (TLS_FINGERPRINT, 2)] {
+        for _ in 0..places {
+            join(&tour, PROXY, &[(LABEL, label)]).await;
+        }
+    }
+    let found = tour.staff(&format!("GET /tours/{}/groups?by=label", tour.id), Value::Null).await;
+    assert_eq!(lines(&found["items"], &["/name", "/places"]), ["0 5", "100 4", "null 3", "null 2"]);
+
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let [score, other] = [1, 3].map(|index: usize| text(&found["items"][index]["value"]));
+    for (value, name) in [(&score, "100"), (&other, &other[4..10])] {
+        let page = staff.open(&format!("/organiser/tours/{}/review?by=card&label={value}", tour.id)).await;
+        assert_eq!(between(page, "Label: <bdi>", "<"), name);
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -192,7 +225,7 @@ async fn pages_and_grpc_collect_the_same_signals_as_the_api() {
         world.rpc("JoinQueue").token(&world.guest().await).from(PROXY).header(FORWARDED, TOUT).header(LABEL, "1");
     call.grpc(&v1::ShowtimeRequest { showtime_id: tour.dates[0].clone() }).await.message::<v1::QueueTicket>().await;
     assert_eq!(groups(networks(&tour).await), [0; 4]);
-    assert_eq!(labels(&tour).await, ["1"; 4]);
+    assert_eq!(groups(labels(&tour).await), [0; 4]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -208,8 +241,7 @@ async fn mail_domain_is_that_of_a_confirmed_address() {
     tour.join(&world.guest().await, &tour.dates[0]).await;
 
     let domains = stored(world, &tour.id, SignalKind::MailDomain).await;
-    let keys = world.calls().read(GetPassKeys).await.unwrap();
-    let expected = LinkKey::new(&keys[0]).signal_key(tour.id.parse().unwrap()).mail_domain("tout.example");
+    let expected = signal_key(&tour).await.mail_domain("tout.example");
     assert_eq!(domains[0].to_be_bytes()[2..], expected);
     assert_eq!(groups(domains), [0, 0, 1]);
 }
@@ -260,8 +292,9 @@ async fn nothing_enters_the_log_while_review_is_off() {
     set_review(&tour, false).await;
     *world.cluster.log.lock() = Some(Vec::new());
     join(&tour, PROXY, &[(FORWARDED, TOUT), (LABEL, "bot!")]).await;
+    let hash = signal_key(&tour).await.label(b"bot!");
     let log = world.cluster.log.lock().take().unwrap();
-    assert!(!log.is_empty() && !log.windows(4).any(|bytes| bytes == b"bot!"));
+    assert!(!log.is_empty() && !log.windows(4).any(|bytes| bytes == b"bot!" || bytes == hash));
     pay_with_token(&tour, "ann@example.org", "tok_ok_tout").await;
     assert!(networks(&tour).await.is_empty());
     assert_eq!(cards(&tour).await, [None]);

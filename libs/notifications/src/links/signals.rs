@@ -1,4 +1,4 @@
-//! The keyed hashes that a tour with review stores in place of networks, mail domains and cards.
+//! The keyed hashes that a tour with review stores in place of networks, mail domains, labels and cards.
 
 use super::LinkKey;
 use aws_lc_rs::hmac;
@@ -28,6 +28,11 @@ impl SignalKey {
     /// Hashes the domain of an email address, such as `example.org`, ignoring case.
     pub fn mail_domain(&self, domain: &str) -> [u8; 6] {
         self.hash(b"domain:", domain.to_lowercase().as_bytes())
+    }
+
+    /// Hashes the whole value of the header in which a CDN rates a request.
+    pub fn label(&self, value: &[u8]) -> [u8; 4] {
+        self.hash(b"label:", value)
     }
 
     /// Hashes a payment provider's fingerprint of a card or a bank account.

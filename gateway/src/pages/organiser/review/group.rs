@@ -14,6 +14,8 @@ use vestibule_web::views::{GroupSignal, GroupView};
 const DOMAIN: &str = "domain";
 /// How many characters of its value stand for a signal that has no name.
 const SHORT_VALUE_LEN: usize = 6;
+/// A label's hash is two bytes shorter than a network's, so its value begins with this many zeros.
+const LABEL_PADDING_LEN: usize = 4;
 
 /// The people who have some signals in common. The default is everybody.
 #[derive(Clone, Default)]
@@ -58,7 +60,8 @@ impl Group {
     /// What pages call one of its signals.
     pub(super) fn name(&self, kind: SignalKind) -> Option<String> {
         let value = self.filter.value(kind)?;
-        let short_value = || format_signal(value).chars().take(SHORT_VALUE_LEN).collect();
+        let padding_len = if kind == SignalKind::Label { LABEL_PADDING_LEN } else { 0 };
+        let short_value = || format_signal(value).chars().skip(padding_len).take(SHORT_VALUE_LEN).collect();
         Some(self.names.get(&kind).cloned().unwrap_or_else(short_value))
     }
 
