@@ -155,16 +155,42 @@ async fn shop(
     samples
 }
 
+fn tout_filter() -> SignalFilter {
+    let network = Signals { network: TOUT_NETWORK, ..Signals::default() }.value(SignalKind::Network);
+    SignalFilter { network, ..SignalFilter::default() }
+}
+
+/// Sends the queries with which a gateway previews the exclusion of the tout's network, and prints how long they take.
+async fn time_preview(cluster: &ClusterCalls, touts: u32) {
+    let cluster = cluster.with_read_barrier();
+    let begun = Instant::now();
+    let cutoff = cluster.read(GetReviewCutoff(TOUR)).await.expect("the group answers");
+    let mut people = Vec::new();
+    let mut pages = 0;
+    let mut next = Some(ScanCursor::default());
+    while let Some(from) = next {
+        let limit = GROUP_MEMBERS_PER_ANSWER_MAX;
+        let query = GetGroupMembers { tour: TOUR, filter: tout_filter(), cutoff: cutoff.clone(), from, limit };
+        let page = cluster.read(query).await.expect("the group answers");
+        people.extend(page.people);
+        pages += 1;
+        next = page.next;
+    }
+    println!("the preview's scan found {} people with {pages} queries in {:.1?}", people.len(), begun.elapsed());
+    assert_eq!(people.len(), touts as usize, "the preview finds exactly the tout's entrants");
+
+    let begun = Instant::now();
+    for chunk in people.chunks(PEOPLE_PER_QUERY_MAX) {
+        cluster.read(GetExclusionImpact(TOUR, chunk.to_vec())).await.expect("the group answers");
+    }
+    println!("counting their places and orders took {:.1?} more, with one query at a time", begun.elapsed());
+}
+
 /// Excludes the tout's network, and returns the counts once all his places have ended.
 async fn exclude_tout(cluster: &ClusterCalls, people_max: u32) -> ExclusionCounts {
     let cutoff = cluster.read(GetReviewCutoff(TOUR)).await.expect("the group answers").expect("the tour exists");
-    let network = Signals { network: TOUT_NETWORK, ..Signals::default() }.value(SignalKind::Network);
     let exclusion = NewExclusion {
-        target: ExclusionTarget::Group {
-            filter: SignalFilter { network, ..SignalFilter::default() },
-            cutoff,
-            people_max,
-        },
+        target: ExclusionTarget::Group { filter: tout_filter(), cutoff, people_max },
         reason: "Many entries from one network".into(),
         contact: "help@example.org".into(),
         refund_delay: REFUND_DELAY_DEFAULT,
@@ -206,6 +232,7 @@ pub(crate) async fn run(sizes: &Sizes) {
     nodes.settle(&nodes.client()).await;
     send(&cluster, ShardCommand::OpenQueue(OpenQueue { showtime: ROUND })).await;
     let shoppers = admit_shoppers(&cluster, sizes).await;
+    time_preview(&cluster, sizes.touts).await;
 
     let begun = Instant::now();
     let excluded_at = begun + Duration::from_secs(sizes.seconds);
