@@ -57,7 +57,8 @@ endpoints!(
 
     /// Counts what an exclusion would take, and changes nothing.
     ///
-    /// A group can have at most 250,000 people.
+    /// A group can have at most 250,000 people. Among millions of places, finding it can take longer than a request. The
+    /// count goes on, so retry after a 503.
     pub static PREVIEW_EXCLUSION: Endpoint<TourId, ExclusionTargetInput, ExclusionPreviewBody> =
         Endpoint::post("/api/v1/tours/{tour}/exclusions/preview")
             .for_organisation(Scope::Sales)

@@ -4,8 +4,8 @@ use super::sample::{AnyPage, add_variant, copy_sample, form_state};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
     CurrentMember, CursorLinks, EntrantRow, EntrantsPage, ExclusionPage, ExclusionPreviewPage, ExclusionRow, Forms,
-    GroupMembersPage, GroupRow, GroupSignal, GroupTable, GroupView, ListErrorView, OrderLink, OrganiserOrder,
-    PersonExclusion, PersonRow, PlaceRow, ReviewPage, RoundName, SupportPage, TourHeader,
+    GroupMembersPage, GroupRow, GroupSignal, GroupTable, GroupView, InheritedView, ListErrorView, OrderLink,
+    OrganiserOrder, PersonExclusion, PersonRow, PlaceRow, ReviewPage, RoundName, SupportPage, TourHeader,
 };
 
 const ROOT: &str = "/organiser/tours/tour_3";
@@ -112,7 +112,7 @@ fn excluded_people() -> Vec<PersonRow> {
 fn group_table(by: &'static str) -> GroupTable {
     let names = match by {
         "mailDomain" => ["tout.example", "example.org", "students.university.example"],
-        "label" => ["1", "30", "99"],
+        "label" => ["1", "99", "c44d20"],
         _ => ["5f3a9c", "09b1e7", "c44d20"],
     };
     let row = |(name, [places, orders, cards]): (&str, [u64; 3])| GroupRow {
@@ -165,6 +165,7 @@ fn add_previews(samples: &mut Vec<Sample>) {
     let page = ExclusionPreviewPage {
         tour: header(),
         group: Some(group()),
+        is_counting: false,
         cutoff: Some("01c90128c901".to_owned()),
         people: 201,
         already_excluded: 0,
@@ -185,6 +186,9 @@ fn add_previews(samples: &mut Vec<Sample>) {
         copy_sample(samples, "exclude-preview", refusal).view::<ExclusionPreviewPage>().forms =
             form_state(&typed, &wrong, None);
     }
+    let counting = add_variant(samples, "exclude-preview", "counting").view::<ExclusionPreviewPage>();
+    counting.is_counting = true;
+    counting.people = 0;
     add_variant(samples, "exclude-preview", "without-money").frame.member = member(&["sales"]);
     let list = copy_sample(samples, "exclude-preview", "exclude-list").view::<ExclusionPreviewPage>();
     list.group = None;
@@ -258,6 +262,25 @@ fn add_entrants(samples: &mut Vec<Sample>) {
     empty.links = CursorLinks::default();
 }
 
+fn add_planner_steps(samples: &mut Vec<Sample>) {
+    add_variant(samples, "tour-review", "touts").review_step().offers_review = true;
+    for position in ["on", "off"] {
+        let step = add_variant(samples, "tour-review-added", position).review_step();
+        step.joinable_review = Some(position);
+        step.offers_review = true;
+    }
+    let restricted = add_variant(samples, "tour-review", "restricted").review_step();
+    restricted.offers_review = true;
+    restricted.inherited = Some(InheritedView {
+        is_copy: true,
+        exclusions: vec!["issued-codes"],
+        rows: Vec::new(),
+        is_restricted: true,
+        has_phase_prices: false,
+        has_own_codes: false,
+    });
+}
+
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_overviews(samples);
     add_members(samples);
@@ -265,5 +288,5 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_exclusions(samples);
     add_support(samples);
     add_entrants(samples);
-    add_variant(samples, "tour-review", "touts").review_step().offers_review = true;
+    add_planner_steps(samples);
 }

@@ -349,6 +349,8 @@ pub struct ReviewStep {
     pub offers_review: bool,
     /// The id of the event's tour that the dates can join.
     pub joinable_tour: Option<String>,
+    /// Whether that tour has review `on` or `off`. `None` if the cluster cannot have review yet.
+    pub joinable_review: Option<&'static str>,
     /// What a copy takes over from its original.
     pub inherited: Option<InheritedView>,
     /// What the draft would take over from each overlapping showtime by replacing it.

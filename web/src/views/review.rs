@@ -98,6 +98,8 @@ pub struct ExclusionPreviewPage {
     pub tour: TourHeader,
     /// `None` for a list, which is the field `people`.
     pub group: Option<GroupView>,
+    /// Whether the group is still being counted. All counts are zero until then.
+    pub is_counting: bool,
     /// Keeps the exclusion of a group from catching people who join later.
     pub cutoff: Option<String>,
     pub people: u32,

@@ -5,7 +5,7 @@
 review-tab = Prüfung
 review-lead = Finden Sie Warteplätze und Bestellungen, die zusammengehören, und schließen Sie Schwarzhändler aus. Niemand wird automatisch ausgeschlossen: Sie entscheiden.
 review-is-off = Die Prüfung ist ausgeschaltet
-review-stores = Ist die Prüfung eingeschaltet, speichern wir Netzwerk, E-Mail-Domain und Zahlungskarte der Kaufenden in codierter Form, dazu ein Label, falls Ihr CDN der Anfrage eines gibt. IP-Adressen und Kartennummern sehen Sie nie. Die Kaufenden erfahren das, bevor sie sich anstellen.
+review-stores = Ist die Prüfung eingeschaltet, speichern wir Netzwerk, E-Mail-Domain und Zahlungskarte der Kaufenden in codierter Form, ebenso ein Label, falls Ihr CDN der Anfrage eines gibt. IP-Adressen und Kartennummern sehen Sie nie. Die Kaufenden erfahren das, bevor sie sich anstellen.
 review-retention = Netzwerke, E-Mail-Domains und Labels werden 90 Tage nach Beginn ihrer Runde gelöscht, Karten und die Personen eines Ausschlusses 28 Tage nach dem letzten Termin.
 review-from-now = Warteplätze und Bestellungen aus der Zeit vor dem Einschalten bilden keine Gruppen.
 review-switch-on = Prüfung einschalten
@@ -48,6 +48,9 @@ plan-look-for-touts-hint = Wir speichern Netzwerk, E-Mail-Domain und Zahlungskar
     [one] Termine, die Sie später hinzufügen, teilen sich die Warteschlange dieses Termins.
    *[other] Diese Termine teilen sich dann eine Warteschlange.
 }
+plan-look-for-touts-access = Wer kaufen darf, bleibt gleich. Jede Phase, die das ändert, wird zu einer Runde mit eigener Auslosung. Geben Sie nach dem Veröffentlichen den gemeinsamen Zugangscode und die Nachricht an die Warteschlange erneut ein.
+plan-joined-review-on = Im bereits veröffentlichten Verkauf ist die Prüfung auf Schwarzhändler eingeschaltet. Sie gilt auch für die Termine, die Sie hinzufügen.
+plan-joined-review-off = Im bereits veröffentlichten Verkauf ist die Prüfung auf Schwarzhändler ausgeschaltet. Sie können sie dort unter „Prüfung“ einschalten.
 
 ## Exclusions
 
@@ -67,6 +70,7 @@ exclude-in-orders = { $count ->
    *[other] in { $count } Bestellungen
 }
 exclude-amount = Zu erstattender Betrag
+exclude-not-yet = Bisher wurde niemand ausgeschlossen.
 exclude-nobody = Es gibt niemanden auszuschließen.
 exclude-already = { $count ->
     [one] Eine Person ist bereits ausgeschlossen und zählt nicht mit.

@@ -261,5 +261,5 @@ inherit-not-holds = Sperrungen und die Zahl der Stehplätze, weil der Saalplan e
 inherit-not-amounts = Überweisungen, die Preise von Phasen und Aktionscodes über einen Betrag, weil die Währung eine andere ist.
 inherit-not-missing-items = Phasenpreise, Einlasstage und Aktionscodes für eine Preiskategorie oder Ticketart, die dieser Termin nicht hat.
 inherit-codes = Bereits verschickte Codes und Links gelten weiter, und verkaufte Tickets zählen zu den Limits.
-inherit-codes-no-rounds = Runden können ihre Zugangscodes nicht übernehmen. Wählen Sie unten also keinen neuen Vorverkauf, keine Verlosung und keine gemeinsame Warteschlange.
+inherit-codes-no-rounds = Runden können ihre Zugangscodes nicht übernehmen. Wählen Sie unten also keinen neuen Vorverkauf, keine Verlosung, keine gemeinsame Warteschlange und keine Suche nach Schwarzhändlern.
 inherit-meet-restricted = { $when }: Wer Zugang hat, kann Plätze wählen.

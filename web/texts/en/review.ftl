@@ -5,7 +5,7 @@
 review-tab = Review
 review-lead = Find places and orders that belong together, and exclude a tout. Nobody is excluded automatically: you decide.
 review-is-off = Review is off
-review-stores = With review on, we store coded forms of each buyer’s network, mail domain and payment card, and any label that your CDN gives their request. You never see an IP address or a card number. Buyers are told before they join.
+review-stores = With review on, we store coded forms of each buyer’s network, mail domain and payment card, and of any label that your CDN gives their request. You never see an IP address or a card number. Buyers are told before they join.
 review-retention = Networks, mail domains and labels are deleted 90 days after their round opens. Cards and the people of an exclusion are deleted 28 days after the last date.
 review-from-now = Places and orders from before you switch it on form no groups.
 review-switch-on = Switch review on
@@ -48,6 +48,9 @@ plan-look-for-touts-hint = We store coded forms of each buyer’s network, mail 
     [one] Dates that you add later share this date’s queue.
    *[other] These dates then share one queue.
 }
+plan-look-for-touts-access = The sale keeps who can buy. Each phase that changes this becomes a round with its own draw. After publishing, enter the shared access code and the message to the queue again.
+plan-joined-review-on = Review for touts is on in the sale that is already published, and also covers the dates that you add to it.
+plan-joined-review-off = Review for touts is off in the sale that is already published. You can switch it on there, under “Review”.
 
 ## Exclusions
 
@@ -67,6 +70,7 @@ exclude-in-orders = { $count ->
    *[other] in { $count } orders
 }
 exclude-amount = Amount to refund
+exclude-not-yet = Nobody has been excluded yet.
 exclude-nobody = There is nobody to exclude.
 exclude-already = { $count ->
     [one] One person is already excluded, and isn’t counted.

@@ -261,5 +261,5 @@ inherit-not-holds = Holds and standing capacity, because the seating plan is dif
 inherit-not-amounts = Bank transfers, the prices of phases and promo codes for an amount, because the currency is different.
 inherit-not-missing-items = Phase prices, entry days and promo codes for a price band or ticket type that this date doesn’t have.
 inherit-codes = Codes and links that you’ve sent out keep working, and tickets already sold count towards the limits.
-inherit-codes-no-rounds = Rounds can’t take over its access codes, so don’t choose a new presale, a ballot or a shared queue below.
+inherit-codes-no-rounds = Rounds can’t take over its access codes, so don’t choose a new presale, a ballot, a shared queue or to look for touts below.
 inherit-meet-restricted = { $when }: customers with access can choose seats.

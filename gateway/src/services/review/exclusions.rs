@@ -3,6 +3,7 @@
 use super::cutoff::PreviewedGroup;
 use super::filter::require_signal;
 use super::people::{PersonPage, describe_people, resolve_list};
+use super::previews::{ExclusionPreview, read_impact};
 use super::service::{ReviewService, page_len, parse_cursor};
 use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -10,20 +11,14 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use futures::stream::{self, StreamExt, TryStreamExt};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use vestibule_api::rights::Scope;
-use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Currency, EXCLUSION_GROUP_LEN_MAX, EXCLUSION_LIST_LEN_MAX, ExclusionImpact, ExclusionNotice, ExclusionNumber,
-    ExclusionTarget, ExclusionView, GROUP_MEMBERS_PER_ANSWER_MAX, GetExcludedPeople, GetExclusionImpact,
-    GetExclusionNotice, GetExclusions, GetGroupMembers, GetReviewCutoff, Millis, Money, NewExclusion, OrderView,
-    Outcome, PARTICIPANTS_PER_ANSWER_MAX, PEOPLE_PER_QUERY_MAX, Refusal, ReviewCutoff, ScanCursor, SignalFilter,
-    TourChange, TourId, UserId,
+    EXCLUSION_LIST_LEN_MAX, ExclusionNotice, ExclusionNumber, ExclusionTarget, ExclusionView, GetExcludedPeople,
+    GetExclusionNotice, GetExclusions, Millis, NewExclusion, OrderView, Outcome, PARTICIPANTS_PER_ANSWER_MAX, Refusal,
+    SignalFilter, TourChange, TourId, UserId,
 };
-
-/// How many parts of a preview are counted concurrently.
-const IMPACT_CONCURRENCY: usize = 2;
 
 /// Whom staff want to exclude.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,15 +26,6 @@ pub(crate) enum Selection {
     Group(SignalFilter),
     /// References, order numbers or ids, email addresses or user ids.
     People(Vec<String>),
-}
-
-/// What an exclusion would do now.
-pub(crate) struct ExclusionPreview {
-    pub(crate) impact: ExclusionImpact,
-    /// For a group, the text that keeps later joiners out of its exclusion.
-    pub(crate) cutoff: Option<String>,
-    /// The entries of a list that name nobody in the tour.
-    pub(crate) unmatched: Vec<String>,
 }
 
 #[derive(Debug, Clone)]
@@ -60,18 +46,14 @@ impl ReviewService {
         selection: &Selection,
     ) -> Result<ExclusionPreview, ServiceError> {
         self.require_own_tour(caller, tour).await?;
-        let cluster = self.ctx.cluster.with_read_barrier();
         match selection {
             Selection::Group(filter) => {
                 require_signal(filter)?;
-                let cutoff = cluster.read(GetReviewCutoff(tour)).await?.ok_or(ServiceError::NoSuchTour)?;
-                let people = read_group(&cluster, tour, *filter, &cutoff).await?;
-                let previewed = PreviewedGroup { cutoff, people: people.len() as u32 };
-                let impact = read_impact(&cluster, tour, people).await?;
-                Ok(ExclusionPreview { impact, cutoff: Some(previewed.to_text(tour, filter)), unmatched: Vec::new() })
+                self.previews.get(tour, *filter).await
             }
             Selection::People(list) => {
                 let matches = resolve_list(&self.ctx, tour, list).await?;
+                let cluster = self.ctx.cluster.with_read_barrier();
                 let impact = read_impact(&cluster, tour, matches.people).await?;
                 Ok(ExclusionPreview { impact, cutoff: None, unmatched: matches.unmatched })
             }
@@ -237,76 +219,5 @@ fn list_target(people: BTreeSet<UserId>) -> Result<ExclusionTarget, ServiceError
             let reason = format!("the entries match {len} people, more than {EXCLUSION_LIST_LEN_MAX}: split the list");
             Err(out_of_bounds("people", reason))
         }
-    }
-}
-
-/// The members of a group who are not excluded.
-async fn read_group(
-    cluster: &ClusterCalls,
-    tour: TourId,
-    filter: SignalFilter,
-    cutoff: &ReviewCutoff,
-) -> Result<BTreeSet<UserId>, ServiceError> {
-    let mut people = BTreeSet::new();
-    let mut next = Some(ScanCursor::default());
-    while let Some(from) = next {
-        let cutoff = Some(cutoff.clone());
-        let page =
-            cluster.read(GetGroupMembers { tour, filter, cutoff, from, limit: GROUP_MEMBERS_PER_ANSWER_MAX }).await?;
-        people.extend(page.people);
-        if people.len() > EXCLUSION_GROUP_LEN_MAX as usize {
-            let reason = format!("it has more than {EXCLUSION_GROUP_LEN_MAX} people: narrow it with another signal");
-            return Err(out_of_bounds("group", reason));
-        }
-        next = page.next;
-    }
-    Ok(people)
-}
-
-async fn read_impact(
-    cluster: &ClusterCalls,
-    tour: TourId,
-    people: BTreeSet<UserId>,
-) -> Result<ExclusionImpact, ServiceError> {
-    let people = Vec::from_iter(people);
-    let mut reads = Vec::new();
-    for chunk in people.chunks(PEOPLE_PER_QUERY_MAX) {
-        reads.push(cluster.read(GetExclusionImpact(tour, chunk.to_vec())));
-    }
-    let parts = stream::iter(reads).buffered(IMPACT_CONCURRENCY).try_collect().await?;
-    Ok(sum_impacts(parts))
-}
-
-fn sum_impacts(parts: Vec<ExclusionImpact>) -> ExclusionImpact {
-    let sum = |count: fn(&ExclusionImpact) -> u32| parts.iter().map(count).fold(0, u32::saturating_add);
-    let mut amounts = BTreeMap::<Currency, i64>::new();
-    for money in parts.iter().flat_map(|part| &part.amounts) {
-        let total = amounts.entry(money.currency).or_default();
-        *total = total.saturating_add(money.amount);
-    }
-    ExclusionImpact {
-        people: sum(|it| it.people),
-        already_excluded: sum(|it| it.already_excluded),
-        places: sum(|it| it.places),
-        unpaid_orders: sum(|it| it.unpaid_orders),
-        orders: sum(|it| it.orders),
-        tickets: sum(|it| it.tickets),
-        transferred_tickets: sum(|it| it.transferred_tickets),
-        used_tickets: sum(|it| it.used_tickets),
-        amounts: amounts.into_iter().map(|(currency, amount)| Money { amount, currency }).collect(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn parts_of_a_preview_are_added_by_currency() {
-        let money = |amount, code: &[u8; 3]| Money { amount, currency: Currency(*code) };
-        let part = |people, amounts| ExclusionImpact { people, tickets: 4, amounts, ..ExclusionImpact::default() };
-        let parts = vec![part(1_000, vec![money(5, b"GBP")]), part(7, vec![money(3, b"EUR"), money(6, b"GBP")])];
-        let total = ExclusionImpact { tickets: 8, ..part(1_007, vec![money(3, b"EUR"), money(11, b"GBP")]) };
-        assert_eq!(sum_impacts(parts), total);
     }
 }

@@ -8,6 +8,7 @@ pub(super) mod filter;
 pub(super) mod group_counts;
 mod groups;
 pub(super) mod people;
+pub(super) mod previews;
 mod service;
 mod support;
 

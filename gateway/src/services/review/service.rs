@@ -1,6 +1,7 @@
 //! [`ReviewService`], and the steps that all its methods share.
 
 use super::group_counts::GroupCounter;
+use super::previews::GroupPreviews;
 use crate::cache::Queue;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
@@ -15,11 +16,12 @@ use vestibule_engine::{ChangeTour, ShardCommand, TourChange, TourId};
 pub(crate) struct ReviewService {
     pub(super) ctx: Arc<Context>,
     pub(super) groups: Arc<GroupCounter>,
+    pub(super) previews: Arc<GroupPreviews>,
 }
 
 impl ReviewService {
     pub(in crate::services) fn new(ctx: &Arc<Context>) -> Arc<Self> {
-        Arc::new(Self { ctx: Arc::clone(ctx), groups: GroupCounter::new(ctx) })
+        Arc::new(Self { ctx: Arc::clone(ctx), groups: GroupCounter::new(ctx), previews: GroupPreviews::new(ctx) })
     }
 
     /// The queue of a tour's first round, which stands for the tour.

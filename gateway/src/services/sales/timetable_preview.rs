@@ -16,7 +16,7 @@ use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::Caller;
 use std::collections::BTreeSet;
 use vestibule_api::convert::time::time_text;
-use vestibule_engine::{Millis, QueueState, SaleAudience, SalePatch, SalePhase, ShowtimeId, Timestamp};
+use vestibule_engine::{Gate, Millis, QueueState, SaleAudience, SalePatch, SalePhase, ShowtimeId, Timestamp};
 
 /// A sale can have a thousand promo codes.
 const PROMO_ROWS_MAX: usize = 20;
@@ -177,6 +177,10 @@ pub(crate) struct InheritedTerms {
     pub(crate) exclusions: Vec<Exclusion>,
     /// Whether not everybody may buy when the sale opens.
     pub(crate) is_restricted: bool,
+    /// Who may buy when the sale opens.
+    pub(crate) gate: Gate,
+    /// The phases that begin after the opening.
+    pub(crate) later_phases: Vec<SalePhase>,
     pub(crate) has_phase_prices: bool,
     /// Whether a sale outside any tour has access codes, which a tour's rounds could not take over.
     pub(crate) has_own_codes: bool,
@@ -273,6 +277,8 @@ impl TimetableService {
             let begun = settings.phases.iter().filter(|it| it.starts_at <= opens_at);
             let gate = begun.filter_map(|it| it.gate.clone()).next_back().unwrap_or_else(|| settings.gate());
             terms.is_restricted = !target.is_in_tour && gate.admits != SaleAudience::Anybody;
+            terms.gate = gate;
+            terms.later_phases = settings.phases.iter().filter(|it| it.starts_at > opens_at).cloned().collect();
             terms.has_phase_prices = settings.phases.iter().any(|it| !it.prices.is_empty());
             terms.has_own_codes = id.tour().is_none() && source.has_access_codes();
 

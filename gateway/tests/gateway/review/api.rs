@@ -2,12 +2,13 @@
 
 use super::fixture::{CONTACT, REASON, before_the_draw, exclude, exclusion_of, run_steps, switch_review_on};
 use crate::support::notifications::RelayFixture;
-use crate::support::shop::{HOUR, SECOND, lines, text};
+use crate::support::shop::{HOUR, MINUTE, SECOND, lines, text};
 use crate::support::tour::{IN_AN_HOUR, Tour};
 use crate::support::{TestResponse, World, eur};
 use http::StatusCode;
 use serde_json::Value::Null;
 use serde_json::{Value, json};
+use std::time::Duration;
 
 const TOUT: &str = "203.0.113.7";
 const FAN: &str = "198.51.100.1";
@@ -167,6 +168,26 @@ async fn exclusion_of_a_group_spares_later_joiners_and_replays_for_a_retry() {
     let pages = all_pages(&tour, "/exclusions/1/people?limit=1").await;
     assert!(pages.len() == 2 && pages[0] != pages[1], "{pages:?}");
     assert_eq!(get(&tour, "/groups").await["items"], json!([]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn slow_preview_goes_on_and_answers_one_retry() {
+    let world = world_with_networks();
+    let tour = before_the_draw(&world).await;
+    switch_review_on(&tour).await;
+    join_from(&tour, TOUT).await;
+    join_from(&tour, TOUT).await;
+    let target = json!({"group": {"network": get(&tour, "/groups").await["items"][0]["value"]}});
+    *world.cluster.scan_latency.lock() = MINUTE;
+    for _ in 0..2 {
+        call(&tour, "POST /exclusions/preview", target.clone()).await.expect_problem(503, "unavailable");
+    }
+    join_from(&tour, TOUT).await;
+    world.advance(MINUTE).await;
+    assert_eq!(preview(&tour, &target).await["people"], 2);
+
+    *world.cluster.scan_latency.lock() = Duration::ZERO;
+    assert_eq!(preview(&tour, &target).await["people"], 3, "a result that was received is not used again");
 }
 
 #[tokio::test(start_paused = true)]

@@ -152,6 +152,32 @@ async fn refused_decision_shows_the_preview_with_what_was_typed() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn slow_preview_is_checked_again_and_keeps_what_was_typed() {
+    let world = world();
+    let tour = before_the_draw(&world).await;
+    switch_review_on(&tour).await;
+    join_from(&tour, TOUT).await;
+    join_from(&tour, TOUT).await;
+    let mut staff = staff_on(&tour, "review").await;
+    let preview = staff.page.link(&staff_path(&tour, "exclusions/preview?"));
+    *world.cluster.scan_latency.lock() = MINUTE;
+    let page = staff.submit(&preview, &[]).await;
+    assert_contains_all(&page.html, &["still counting", "Nobody has been excluded yet"]);
+    assert!(!page.contains("There is nobody to exclude") && !page.contains("Your decision"));
+    world.advance(MINUTE).await;
+    let action = staff.submit(&preview, &[]).await.link(&staff_path(&tour, "exclusions?"));
+
+    let page = staff.submit(&action, &[("exclude-reason", REASON), ("exclude-delay", "169")]).await;
+    assert_eq!(page.status, 422);
+    assert_contains_all(&page.html, &["still counting", "Enter 0 to 168 hours."]);
+    world.advance(MINUTE).await;
+    assert_contains_all(&staff.submit(&preview, &[]).await.html, &["Exclude 2 people", REASON, "value=\"169\""]);
+    staff.submit(&action, &DECISION).await;
+    run_steps(&world).await;
+    assert_eq!(exclusions(&tour).await[0]["people"], 2);
+}
+
+#[tokio::test(start_paused = true)]
 async fn list_is_previewed_and_excluded_while_review_is_off() {
     let world = world();
     let tour = Tour::open(&world).await;

@@ -143,6 +143,90 @@ async fn looking_for_touts_makes_a_tour_and_keeps_the_limit_of_each_date() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn looking_for_touts_keeps_who_may_buy_in_a_copy_and_in_a_replacement() {
+    for (starts_at, answer, general_at) in [
+        ("2026-12-25T19:30:00Z", "beside", "2026-11-23T10:00:00Z"),
+        ("2026-12-24T19:30:00Z", "replace", "2026-11-22T10:00:00Z"),
+    ] {
+        let world = World::new().with_public_url(ORIGIN);
+        let token = world.organizer().await;
+        let sale = json!({"method": "draw", "prequeueAt": OPEN_NOW, "opensAt": IN_AN_HOUR});
+        let original = created(&world, &token, &with(&planned(&world, &token).await, json!({"sale": sale}))).await;
+        let path = path_of(&original);
+        world.ok(&token, &format!("PATCH {path}/entry"), json!({"admits": "invited"})).await;
+        let upcoming = json!([
+            {"name": "Higher limit", "startsAt": "2026-11-21T10:00:00Z", "maxSeatsPerBuyer": 8},
+            {"name": "Everybody", "startsAt": "2026-11-22T10:00:00Z", "entry": {"admits": "anybody"}},
+        ]);
+        world.ok(&token, &format!("POST {path}/phases"), json!({"currentName": "Fans", "upcoming": upcoming})).await;
+        let copy = world.ok(&token, &format!("POST {path}/copy"), json!({"startsAt": starts_at})).await;
+        let draft = format!("/organiser/drafts/{}", text(&copy["showtimeId"]));
+
+        let mut staff = signed_in(&world, ORGANISATION).await;
+        assert_contains_all(
+            &staff.open(&format!("{draft}/review")).await.html,
+            &["Look for touts", "keeps who can buy"],
+        );
+        let other = format!("other-{original}");
+        let mut answers = vec![("review", "1")];
+        if answer == "replace" {
+            answers.push((other.as_str(), answer));
+        }
+        staff.submit(&format!("{draft}/publish"), &answers).await.expect(200, "console");
+        let tour = linked_tour(&world, &staff).await;
+        assert_eq!(tour["review"], true);
+        assert_eq!(lines(&tour["rounds"], &["/name", "/entry/admits"]), ["Presale invited", "Everybody anybody"]);
+        assert_eq!(tour["rounds"][1]["opensAt"], general_at, "{answer}");
+    }
+}
+
+/// The review step of another draw of a tour's event, and the path that publishes it.
+async fn review_beside<'a>(tour: &Tour<'a>, starts_at: &str) -> (Browser<'a>, String) {
+    let sale = json!({"method": "draw", "prequeueAt": OPEN_NOW, "opensAt": IN_AN_HOUR});
+    let body = with(&tour.date_body, json!({"draft": true, "startsAt": starts_at, "sale": sale}));
+    let draft = created(tour.world, &tour.staff, &body).await;
+    let mut staff = signed_in(tour.world, ORGANISATION).await;
+    staff.open(&format!("/organiser/drafts/{draft}/review")).await.expect(200, "planner");
+    (staff, format!("/organiser/drafts/{draft}/publish"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn date_beside_a_tour_can_look_for_touts_in_a_tour_of_its_own() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    let (mut staff, publish) = review_beside(&tour, "2026-12-28T19:30:00Z").await;
+    assert_contains_all(&staff.page.html, &["Review for touts is off", "Look for touts"]);
+    staff.submit(&publish, &[("review", "1")]).await.expect(200, "console");
+    let own = linked_tour(&world, &staff).await;
+    assert_ne!(own["tourId"], tour.id);
+    assert_eq!(own["review"], true);
+    assert_eq!(tour.status(&tour.rounds[0]).await["tour"]["review"], false);
+}
+
+#[tokio::test(start_paused = true)]
+async fn replacement_of_a_tour_date_stays_in_its_tour_when_looking_for_touts() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    let (mut staff, publish) = review_beside(&tour, "2026-12-20T19:30:00Z").await;
+    let other = format!("other-{}", tour.dates[0]);
+    staff.submit(&publish, &[("review", "1"), (&other, "replace")]).await.expect(200, "console");
+    assert_eq!(linked_tour(&world, &staff).await["tourId"], tour.id);
+}
+
+#[tokio::test(start_paused = true)]
+async fn copy_of_a_tour_date_is_told_that_its_tour_has_review() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    tour.staff(&format!("PATCH /tours/{}", tour.id), json!({"review": true})).await;
+    world.advance(5 * SECOND).await;
+    let copy = format!("POST {}/copy", path_of(&tour.dates[0]));
+    let draft = text(&tour.staff(&copy, json!({"startsAt": "2026-12-28T19:30:00Z"})).await["showtimeId"]);
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let page = staff.open(&format!("/organiser/drafts/{draft}/review")).await;
+    assert!(page.contains("Review for touts is on") && !page.contains("Look for touts"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
 async fn looking_for_touts_is_not_offered_before_an_upgrade_is_finished() {
     let world = World::at_level(6).with_public_url(ORIGIN);
     let (staff, _) = review(&world, json!("2026-12-20T19:30:00Z")).await;

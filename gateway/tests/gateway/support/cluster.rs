@@ -13,7 +13,7 @@ use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
 use vestibule_engine::{
     Directory, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GetShowtimeSettings, GroupId, Level,
-    RaiseLevel, Reply, RequestId, Row, Sequence, SetGroups, SettingsView, Shard, ShardCommand, ShowtimeId,
+    RaiseLevel, Reply, RequestId, Row, Sequence, SetGroups, SettingsView, Shard, ShardCommand, ShardQuery, ShowtimeId,
     StateMachine, Timestamp, begin_history, codec,
 };
 use vestibule_proto::v1::{Balance, BalanceState};
@@ -68,6 +68,8 @@ pub struct LocalCluster {
     pub latency: Mutex<Duration>,
     /// How long each query takes.
     pub query_latency: Mutex<Duration>,
+    /// How much longer the scan for a group's members takes, as among millions of places.
+    pub scan_latency: Mutex<Duration>,
     /// Whether replicas other than the leader are still empty.
     pub behind: AtomicBool,
     /// Nodes that do not answer.
@@ -140,6 +142,7 @@ impl LocalCluster {
             stalled: watch::Sender::new(false),
             latency: Mutex::default(),
             query_latency: Mutex::default(),
+            scan_latency: Mutex::default(),
             unreachable_nodes: Mutex::default(),
             balance: Mutex::new(Some(Balance { state: BalanceState::Settled.into(), ..Balance::default() })),
             unreachable_groups: Mutex::default(),
@@ -341,7 +344,14 @@ impl Cluster for LocalCluster {
             if self.down.load(Ordering::SeqCst) {
                 return Err(QueryError::Unavailable(group));
             }
-            let latency = *self.query_latency.lock();
+            let mut latency = *self.query_latency.lock();
+            let scan_latency = *self.scan_latency.lock();
+            if !scan_latency.is_zero()
+                && group != GroupId::DIRECTORY
+                && matches!(codec::decode(&query), Ok(ShardQuery::GroupMembers { .. }))
+            {
+                latency += scan_latency;
+            }
             if !latency.is_zero() {
                 tokio::time::sleep(latency).await;
             }

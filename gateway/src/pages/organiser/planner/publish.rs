@@ -23,7 +23,7 @@ use vestibule_engine::ShowtimeId;
 use vestibule_web::Words;
 use vestibule_web::views::{PlanStep, PlannerFieldError, ReviewStep};
 
-fn parse_answers(form: &Form, tour: TourChoice) -> PublishOptions {
+fn parse_overlaps(form: &Form) -> OverlapResolution {
     let mut named = OverlapResolution::default();
     for (id, answer) in form.fields_with_prefix("other-").take(OVERLAPS_MAX) {
         let Ok(id) = id.parse::<ShowtimeId>() else { continue };
@@ -33,9 +33,13 @@ fn parse_answers(form: &Form, tour: TourChoice) -> PublishOptions {
             _ => {}
         }
     }
+    named
+}
+
+fn parse_answers(form: &Form, tour: TourChoice) -> PublishOptions {
     PublishOptions {
         opens_now: form.text("open") == "now",
-        overlaps: Some(named),
+        overlaps: Some(parse_overlaps(form)),
         offers_transfers: form.has("transfers"),
         // In a tour, the presale is a round.
         is_presale: form.has("presale") && matches!(tour, TourChoice::Separate),
@@ -51,7 +55,8 @@ async fn parse_options(
     words: Words,
     errors: &mut PlannerErrors,
 ) -> Result<PublishOptions, Problem> {
-    let mut options = parse_answers(form, tour::parse_choice(context, form, words, errors).await?);
+    let replaced = parse_overlaps(form).replaces;
+    let mut options = parse_answers(form, tour::parse_choice(context, form, &replaced, words, errors).await?);
     if options.is_presale {
         options.general_sale_at = tour::parse_general_opening(context, form, errors);
     }

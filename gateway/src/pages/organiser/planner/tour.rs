@@ -23,23 +23,31 @@ async fn joinable_tour(context: &PlannerContext) -> Result<Option<TourId>, Probl
 }
 
 pub(super) async fn add_choices(context: &PlannerContext, review: &mut ReviewStep) -> Result<(), Problem> {
-    review.joinable_tour = joinable_tour(context).await?.map(|tour| tour.to_string());
+    let joinable = joinable_tour(context).await?;
+    review.joinable_tour = joinable.map(|tour| tour.to_string());
     review.has_rounds = can_have_rounds(context);
     if let Some(draft) = &context.draft
         && review.has_rounds
-        && review.joinable_tour.is_none()
+        && joinable.is_none()
     {
         review.ballot_risks = Box::pin(context.app.readiness.check_new_ballot(draft)).await;
-        review.offers_review = context.app.ctx.level.supports(Feature::Review).await?;
+    }
+    if (review.has_rounds || joinable.is_some()) && context.app.ctx.level.supports(Feature::Review).await? {
+        review.offers_review = review.has_rounds && !context.adds_tour_date();
+        if let Some(tour) = joinable {
+            let status = context.app.tours.get_tour(tour).await?;
+            review.joinable_review = status.tour().map(|it| if it.has_review { "on" } else { "off" });
+        }
     }
     review.asks_picture = context.draft.as_ref().is_some_and(|draft| draft.event.is_none());
     Ok(())
 }
 
-/// Reads the answers. `words` name the rounds.
+/// Reads the answers. The dates replace the sales in `replaced`, and `words` name the rounds.
 pub(super) async fn parse_choice(
     context: &PlannerContext,
     form: &Form,
+    replaced: &[ShowtimeId],
     words: Words,
     errors: &mut PlannerErrors,
 ) -> Result<TourChoice, Problem> {
@@ -47,7 +55,9 @@ pub(super) async fn parse_choice(
         return Ok(TourChoice::Existing(tour));
     }
     let has_first_round = form.has("presale") || form.has("ballot");
-    let has_review = form.has("review") && can_have_rounds(context);
+    // The successor of a tour's date stays in that tour, or its buyers' limit and its exclusions would end.
+    let replaces_tour_date = replaced.iter().any(|id| id.tour().is_some());
+    let has_review = form.has("review") && can_have_rounds(context) && !replaces_tour_date;
     if !(form.has("together") || has_review || has_first_round && can_have_rounds(context)) {
         return Ok(TourChoice::Separate);
     }
@@ -58,23 +68,52 @@ pub(super) async fn parse_choice(
         seats_max: has_total.then_some(sale.seats_per_buyer_max),
         counts_addresses: !context.outline.ignores_addresses,
     };
+    if !has_first_round {
+        let rounds = Box::pin(inherited_rounds(context, replaced.first().copied(), words)).await?;
+        return Ok(TourChoice::New(TourPlan { limit, rounds, has_review }));
+    }
     let mut first = RoundPlan::of_draft(String::new(), sale);
     if form.has("ballot") {
         match first.sale.opens_at.filter(|at| *at > context.now && !form.has("presale")) {
             Some(draw_at) => first = ballot(form, words.word("ballot"), draw_at)?,
             None => drop(errors.insert("ballot".to_owned(), PlannerFieldError::Order)),
         }
-    } else if form.has("presale") {
+    } else {
         first = RoundPlan::presale(words.word("round-presale"), sale);
     }
+    first.cap = parse_first_cap(form, errors);
     let mut general = None;
-    if has_first_round {
-        first.cap = parse_first_cap(form, errors);
-        if let Some(opens_at) = parse_general_opening(context, form, errors) {
-            general = Some(RoundPlan::general_sale(words.word("round-general"), sale, opens_at)?);
-        }
+    if let Some(opens_at) = parse_general_opening(context, form, errors) {
+        general = Some(RoundPlan::general_sale(words.word("round-general"), sale, opens_at)?);
     }
     Ok(TourChoice::New(TourPlan { limit, rounds: [first].into_iter().chain(general).collect(), has_review }))
+}
+
+/// The rounds that keep who may buy in a copy or a replacement, because the dates of a tour cannot restrict that. Any other
+/// draft gets one round for everybody.
+async fn inherited_rounds(
+    context: &PlannerContext,
+    replaced: Option<ShowtimeId>,
+    words: Words,
+) -> Result<Vec<RoundPlan>, Problem> {
+    if let Some(id) = replaced {
+        context.app.ctx.get_own_showtime(context.caller, id).await?;
+    }
+    let terms = context.app.timetables.preview_draft(&context.outline, replaced).await?;
+    let sale = &context.outline.sale;
+    let mut first = RoundPlan { gate: terms.gate, ..RoundPlan::of_draft(String::new(), sale) };
+    let mut later = Vec::<RoundPlan>::new();
+    for phase in terms.later_phases {
+        if let Some(gate) = phase.gate
+            && gate.admits != later.last().unwrap_or(&first).gate.admits
+        {
+            later.push(RoundPlan { gate, ..RoundPlan::general_sale(phase.name, sale, phase.starts_at)? });
+        }
+    }
+    if terms.is_restricted && !later.is_empty() {
+        first.name = words.word("round-presale");
+    }
+    Ok([first].into_iter().chain(later).collect())
 }
 
 fn parse_first_cap(form: &Form, errors: &mut PlannerErrors) -> Option<RoundCap> {

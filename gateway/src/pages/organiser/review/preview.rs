@@ -115,22 +115,35 @@ impl Submission {
         forms
     }
 
+    /// `None` while a group is still being counted. That goes on without the request, so the next one finds its result.
+    async fn preview(&self, visit: &Visit) -> Result<Option<ExclusionPreview>, Problem> {
+        let tour = &self.tour;
+        let selection = self.selection();
+        let preview = with_retry(|| tour.app.review.preview_exclusion(tour.caller, tour.id, &selection));
+        if self.group.is_everybody() {
+            return preview.await.map(Some);
+        }
+        let deadline = visit.started_at + tour.app.ctx.config.request_timeout / 2;
+        tokio::time::timeout_at(deadline, preview).await.ok().transpose()
+    }
+
     /// Counts anew each time, so that the form always carries the cutoff of the figures beside it.
     async fn render(&self, mut visit: Visit, errors: FieldErrors) -> Result<Response, Problem> {
         let tour = &self.tour;
-        let selection = self.selection();
-        let preview = with_retry(|| tour.app.review.preview_exclusion(tour.caller, tour.id, &selection)).await;
-        let ExclusionPreview { impact, cutoff, unmatched } = match preview {
+        let preview = match self.preview(&visit).await {
             Ok(preview) => preview,
             Err(problem) => {
                 let forms = self.explain_selection(problem)?;
                 return overview::render_rejected(tour, visit, &self.group, forms).await;
             }
         };
+        let is_counting = preview.is_none();
+        let ExclusionPreview { impact, cutoff, unmatched } = preview.unwrap_or_default();
         let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
         let view = ExclusionPreviewPage {
             tour: tour.header.clone(),
             group: (!self.group.is_everybody()).then(|| self.group.view()),
+            is_counting,
             cutoff,
             people: impact.people,
             already_excluded: impact.already_excluded,
