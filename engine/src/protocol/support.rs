@@ -49,7 +49,8 @@ pub enum PlaceEnding {
 /// Why staff cannot give a place its turn back. If several apply, the first is given.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum TurnObstacle {
-    /// The round has closed for good.
+    /// The round has ended. A turn that an exclusion has cost still returns while the tour sells, and in a ballot only
+    /// if seats can be promised.
     #[error("the round has ended")]
     RoundEnded,
     /// The place waits, or has its turn now.

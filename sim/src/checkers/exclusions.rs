@@ -1,11 +1,12 @@
 //! Exclusions, recomputed from the log.
 //!
 //! - An exclusion bars its whole target and nobody else. A barred person has no hold or waitlist entry, and gains nothing.
-//!   Nobody joins with their code or address, orders with their address, or buys with their card.
+//!   Nobody joins with their code or address, orders with the address of an order that they paid, or buys with their card.
 //! - It refunds only people who are still barred, after it has barred everybody and its delay is over. It refunds no used
 //!   ticket, and no order twice.
 //! - At the end, it has either refunded all other tickets of its people, or readmitted everybody. The replicas know every
 //!   turn that was given back.
+//! - A round that has ended gives a place back only to somebody who was excluded.
 //!
 //! The queue checker verifies the places. In the simulator, nobody in a tour has several ids, and no tour is erased.
 
@@ -37,6 +38,7 @@ struct Tour {
     people: People,
     exclusions: BTreeMap<ExclusionNumber, Exclusion>,
     cancelled: BTreeSet<ShowtimeId>,
+    ended_rounds: BTreeSet<ShowtimeId>,
     /// The barred people who have got a place back. Their readmission must follow in the same step.
     restored: BTreeSet<UserId>,
     moments: Vec<Moment>,
@@ -109,6 +111,9 @@ impl Tour {
                 let place = people.place(id, ticket)?;
                 place.restored_turns += usize::from(is_passed);
                 let user = place.user;
+                if self.ended_rounds.contains(&id) && !self.exclusions.values().any(|it| it.barred.contains(&user)) {
+                    return Err(format!("{user} got a place back in a round that has ended, but was never excluded"));
+                }
                 if people.bars.contains_key(&user) {
                     self.restored.insert(user);
                 }
@@ -132,7 +137,8 @@ impl Tour {
                 };
                 let inbox = AddressKey::of_inbox(&view.email);
                 people.require_inbox_not_barred(inbox)?;
-                let placed = Order { user, hold: view.hold, inbox, card: None, unused: BTreeSet::new() };
+                let placed =
+                    Order { user, hold: view.hold, inbox, was_paid: false, card: None, unused: BTreeSet::new() };
                 people.orders.insert(order, placed);
             }
             Event::SeatsPurchased { order, ref places } => self.complete(order, places.line_ids(), command)?,
@@ -154,6 +160,7 @@ impl Tour {
                 }
                 self.people.order(order)?.unused.retain(|line_id| !line_ids.contains(line_id));
             }
+            Event::QueueClosed if id.is_round() => _ = self.ended_rounds.insert(id),
             Event::ShowtimeCanceled { .. } => _ = self.cancelled.insert(id),
             Event::BuyerExcluded { exclusion, user } => self.bar(exclusion, user)?,
             Event::BuyerReadmitted { exclusion, user } => self.readmit(exclusion, user, command)?,
@@ -175,6 +182,7 @@ impl Tour {
         let card = if let Some(ShardCommand::RecordCardPayment(request)) = command { Some(request.card) } else { None };
         let order = self.people.order(id)?;
         order.unused.extend(line_ids);
+        order.was_paid = true;
         if self.has_review {
             order.card = card;
         }
@@ -200,7 +208,8 @@ impl Tour {
         }
 
         self.exclusions.values_mut().for_each(|exclusion| _ = exclusion.missing.remove(&user));
-        let inboxes = self.people.orders_of(user).map(|(_, order)| order.inbox).collect();
+        let paid = self.people.orders_of(user).filter(|(_, order)| order.was_paid);
+        let inboxes = paid.map(|(_, order)| order.inbox).collect();
         let cards = self.people.orders_of(user).filter_map(|(_, order)| order.card).collect();
         self.people.bars.insert(user, Bar { exclusion: number, inboxes, cards });
         Ok(())

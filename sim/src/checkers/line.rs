@@ -52,6 +52,15 @@ struct Ticket {
     heard: BuyerActivity,
 }
 
+impl Ticket {
+    fn call(&mut self, at: Timestamp, claim_by: Timestamp) {
+        self.state = TicketState::Called;
+        self.until = claim_by;
+        self.is_recalled = std::mem::take(&mut self.is_back);
+        self.record_activity(at);
+    }
+}
+
 /// A batch of called tickets, with the rate allowance at that time.
 struct Call {
     at: Timestamp,
@@ -80,6 +89,8 @@ struct QueueModel {
     /// Whether a buyer has waited with no seats free since the last call.
     was_sold_out: bool,
     ballot: Option<ballots::Ballot>,
+    /// The ticket that was just restored in a round that has ended. Its call must follow.
+    owed_call: Option<TicketNumber>,
 }
 
 /// Whether the ticket's owner is called or admitted.
@@ -118,6 +129,7 @@ impl QueueModel {
             stalled_since: still_since,
             was_sold_out: false,
             ballot: None,
+            owed_call: None,
         }
     }
 
@@ -191,6 +203,9 @@ impl QueueModel {
 
     /// Buyers who missed a call are called again.
     fn recall(&mut self, at: Timestamp, tickets: &[TicketNumber], claim_by: Timestamp) -> Result<(), String> {
+        if let Some(number) = self.owed_call.take() {
+            return self.call_in_ended_round(at, number, tickets, claim_by);
+        }
         let back: Vec<TicketNumber> = self.returned().into_iter().map(|(_, number)| number).collect();
         if tickets.is_empty() || !back.starts_with(tickets) {
             return Err(format!(
@@ -206,11 +221,7 @@ impl QueueModel {
             return Err(format!("a buyer was admitted while the queue was {}", self.state));
         }
         for &number in tickets {
-            let ticket = self.ticket(number)?;
-            ticket.state = TicketState::Called;
-            ticket.until = claim_by;
-            ticket.is_recalled = std::mem::take(&mut ticket.is_back);
-            ticket.record_activity(at);
+            self.ticket(number)?.call(at, claim_by);
         }
         self.stalled_since = None;
         self.accrue_allowance(at);
@@ -251,6 +262,11 @@ impl QueueModel {
 
     fn event(&mut self, record: &EventRecord) -> Result<(), String> {
         let at = record.at;
+        if let Some(number) = self.owed_call
+            && !matches!(record.event, Event::QueueRecalled { .. })
+        {
+            return Err(format!("ticket {number} was restored in a round that has ended, but was not called"));
+        }
         match &record.event {
             Event::PrequeueStarted => self.wait(QueueState::Prequeue),
             Event::QueueScheduled => self.wait(QueueState::Scheduled),
@@ -527,7 +543,9 @@ impl Lines {
         if is_call {
             self.moments.extend(line.moments_of(&record.event));
         }
-        taken.and_then(|()| if is_call { line.check_capacity(free, &holders) } else { Ok(()) })
+        // A round that has ended calls whatever its capacity.
+        let is_step = is_call && line.state != QueueState::Closed;
+        taken.and_then(|()| if is_step { line.check_capacity(free, &holders) } else { Ok(()) })
     }
 
     fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {

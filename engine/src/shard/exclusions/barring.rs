@@ -5,7 +5,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
     AddressKey, CancelOrder, ERASED_ADDRESS, EntryEnding, Event, Fingerprint, HoldId, OfferId, OrderState, OrderView,
-    Outcome, QueueId, Refusal, TourId, UserId,
+    Outcome, Places, QueueId, Refusal, TourId, UserId,
 };
 use std::collections::BTreeSet;
 
@@ -84,7 +84,9 @@ impl Shard {
     fn inboxes_and_cards(&self, tour: TourId, user: UserId) -> Vec<Fingerprint> {
         let mut keys = Vec::new();
         for order in self.order_views_in_tour(tour, user) {
-            if order.email != ERASED_ADDRESS {
+            // Anybody can type a stranger's address on an order, at no cost. Only a paid order can have lost all its places.
+            let was_paid = order.state == OrderState::Completed || order.places == Places::default();
+            if was_paid && order.email != ERASED_ADDRESS {
                 keys.push(AddressKey::of_inbox(&order.email).0);
             }
             keys.extend(self.card_of(order).map(|card| Fingerprint::from(card.0)));

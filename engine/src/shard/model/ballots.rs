@@ -36,10 +36,21 @@ impl Model {
         let show = &self.shows[&id];
         let live = show.active();
         let fits = |more: &u64| (live + more) * u64::from(limit) <= show.free || live + more == 1 && show.free > 0;
-        let batch = self.bounds.unsent_invitations_max - ballot.unsent.len() as u64;
+        let batch = self.bounds.unsent_invitations_max.saturating_sub(ballot.unsent.len() as u64);
         let possible = (1..=batch).take_while(fits).count() as u64;
         let holding = show.tickets.iter().filter(|ticket| ticket.is_holding).count() as u64;
         self.show_mut(id).free = possible + live - holding;
+    }
+
+    /// Whether a ballot that has ended may call one more winner.
+    pub(super) fn has_seats_for_another_winner(&self, id: ShowtimeId) -> bool {
+        let tour = id.tour().unwrap();
+        let is_rival =
+            |other: &ShowtimeId| *other != id && self.ballots.contains_key(other) && self.shows[other].active() > 0;
+        let limit = u64::from(self.tours[&tour].limit.seats_max.unwrap_or(1));
+        let live = self.shows[&id].active();
+        let needed = if live == 0 { 1 } else { (live + 1) * limit };
+        !self.rounds(tour).iter().any(is_rival) && self.callable(id) >= needed
     }
 
     pub(super) fn note_invitation(&mut self, id: ShowtimeId, place: u64, result: InvitationResult) {
@@ -164,7 +175,7 @@ impl Model {
         }
         for id in self.ballots.keys().copied().collect::<Vec<_>>() {
             let has_entered = users.iter().any(|user| self.identity.passed.contains_key(&(id, user.0)));
-            if !has_entered || self.is_barred_from(id, account) {
+            if !has_entered {
                 continue;
             }
             for &user in &users {

@@ -274,7 +274,8 @@ impl Model {
         let tour = key.tour;
         let mut keys = BTreeSet::new();
         for order in self.orders_in_tour(tour, key.user) {
-            keys.extend((order.email != ERASED_ADDRESS).then(|| AddressKey::of_inbox(&order.email).0));
+            let was_paid = order.state == OrderState::Completed || order.places == Places::default();
+            keys.extend((was_paid && order.email != ERASED_ADDRESS).then(|| AddressKey::of_inbox(&order.email).0));
             keys.extend(self.review.cards.get(&order.order).map(|card| u128::from(card.0)));
         }
         self.record_mut(key).keys.extend(keys);

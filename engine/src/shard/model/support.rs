@@ -77,9 +77,11 @@ impl Model {
         let show = &self.shows[&round];
         let (number, state) = show.last_ticket(user)?;
         let ticket = TicketNumber(number);
+        let has_lapsed =
+            self.has_round_ended(round) && matches!(state, ModelTicketState::Missed | ModelTicketState::Requeued);
         if show.has_queue_position(user) {
             self.leave(&LeaveQueue { showtime: round, user, ticket }).unwrap();
-            return Some(ticket_id(round, number));
+            return (!has_lapsed).then_some(ticket_id(round, number));
         }
         if *state != ModelTicketState::Missed {
             return None;
@@ -88,7 +90,7 @@ impl Model {
         show.tickets[number as usize - 1].leave();
         show.missed -= 1;
         self.emit_for(round, Event::QueueLeft { ticket });
-        (!self.ballots.contains_key(&round)).then_some(ticket_id(round, number))
+        (!has_lapsed && !self.ballots.contains_key(&round)).then_some(ticket_id(round, number))
     }
 
     pub(crate) fn turn_obstacle(&self, id: TicketId, is_readmission: bool) -> Option<TurnObstacle> {
@@ -100,7 +102,7 @@ impl Model {
         let has_record = self.linked_users(user).iter().any(|it| self.identity.passed.contains_key(&(round, it.0)));
         let is_at_limit = show.has_passed(id.number.0) && self.check_tour_limit(round, user, 1, 0).is_err();
         let obstacles = [
-            (show.is_superseded, TurnObstacle::RoundEnded),
+            (self.has_round_ended(round) && !self.is_owed_a_turn(id, is_readmission), TurnObstacle::RoundEnded),
             (ticket.is_live(), TurnObstacle::NotEnded),
             (self.is_barred_from(round, user), TurnObstacle::Excluded),
             (needs_record && !has_record, TurnObstacle::NotEligible),
@@ -110,6 +112,25 @@ impl Model {
             (!is_readmission && ticket.restored_turns.len() >= 10, TurnObstacle::TooOften),
         ];
         obstacles.into_iter().find(|(applies, _)| *applies).map(|(_, obstacle)| obstacle)
+    }
+
+    fn has_round_ended(&self, round: ShowtimeId) -> bool {
+        let show = &self.shows[&round];
+        let has_turns = show.deadlines_paused_at.is_some() || show.tickets.iter().any(ModelTicket::is_admitted);
+        show.is_superseded || show.state == QueueState::Closed && !has_turns && self.is_past_round(round)
+    }
+
+    /// Whether a round that has ended still calls this place.
+    fn is_owed_a_turn(&self, id: TicketId, is_readmission: bool) -> bool {
+        let round = id.queue.showtime();
+        let tour = round.tour().unwrap();
+        let mut records = self.exclusions_of(tour).flat_map(|exclusion| exclusion.people.values());
+        let was_excluded = is_readmission || records.any(|record| record.places.contains(&id));
+        let sells = !self.dates_on_sale(tour).is_empty() && !self.shows[&self.current_round(tour)].has_stopped_turns();
+        was_excluded
+            && sells
+            && self.shows[&round].has_passed(id.number.0)
+            && (!self.ballots.contains_key(&round) || self.has_seats_for_another_winner(round))
     }
 
     fn has_better_place(&self, id: TicketId) -> bool {
@@ -151,6 +172,7 @@ impl Model {
         let round = id.queue.showtime();
         let number = id.number.0;
         let user = self.ticket(id).user;
+        let has_round_ended = self.has_round_ended(round);
         for other in self.current_places(round, user) {
             if other != id {
                 self.end_place(round, self.ticket(other).user);
@@ -176,5 +198,27 @@ impl Model {
         show.unplaced.remove(&number);
         show.preferred.insert(user, number);
         self.emit_for(round, Event::PlaceRestored { ticket: id.number, is_passed });
+        if has_round_ended {
+            self.call_in_ended_round(round, number);
+        }
+    }
+
+    fn call_in_ended_round(&mut self, round: ShowtimeId, number: u64) {
+        let now = self.now;
+        let claim_by = now + self.ballots.get(&round).map_or(Millis(48 * 3_600_000), |ballot| ballot.turn);
+        let show = self.show_mut(round);
+        show.is_superseded = true;
+        show.steps.push((now, show.progress_count()));
+        show.called += 1;
+        show.counted_calls.get_or_insert((now, Vec::new())).1.push((now, 1));
+        show.repeat_calls.insert(number, claim_by);
+        let ticket = &mut show.tickets[number as usize - 1];
+        ticket.set_state(ModelTicketState::Called(claim_by));
+        ticket.last_active_at = Some(now);
+        let place = show.position_of(number).unwrap();
+        if let Some(ballot) = self.ballots.get_mut(&round) {
+            ballot.unsent.insert(place);
+        }
+        self.emit_for(round, Event::QueueRecalled { tickets: vec![TicketNumber(number)], claim_by });
     }
 }

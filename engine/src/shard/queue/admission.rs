@@ -110,6 +110,15 @@ impl Queue {
         Step { recalled: again, segment, claim_by }
     }
 
+    /// Calls a returned ticket that waits, whatever the queue's state, credit and capacity.
+    pub(crate) fn call_without_step(&mut self, number: TicketNumber, claim_by: Timestamp, now: Timestamp) {
+        self.call_one_again(number, claim_by, now);
+        self.sample(now);
+        self.head.report.called += 1;
+        self.count_calls(now, 1);
+        self.head_dirty = true;
+    }
+
     /// Calls the next `count` tickets as one segment, and returns the segment's number.
     fn call_next(&mut self, count: u64, claim_by: Timestamp) -> u64 {
         // The segment ends at the last ticket called and includes any gaps before it.

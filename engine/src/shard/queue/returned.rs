@@ -78,6 +78,14 @@ impl Queue {
         called
     }
 
+    /// Calls one returned ticket, whichever others wait before it.
+    pub(super) fn call_one_again(&mut self, number: TicketNumber, claim_by: Timestamp, now: Timestamp) {
+        self.end_return(number);
+        self.returned.tickets.insert(number.0, Some(claim_by));
+        self.head.active += 1;
+        self.mark_seen(number, now);
+    }
+
     /// Removes a returned ticket when it is claimed, missed again or abandoned.
     pub(super) fn end_return(&mut self, number: TicketNumber) {
         if self.returned.tickets.remove(number.0) == Some(None) {

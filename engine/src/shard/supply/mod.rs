@@ -63,6 +63,19 @@ impl Shard {
         }
     }
 
+    /// Whether a ballot that has ended can promise seats to one more winner, and every other promise still holds.
+    pub(super) fn has_seats_for_another_winner(&self, tour: TourId, ballot: QueueId) -> bool {
+        let live_turns = |id: QueueId| self.queue(id).queue.head.active;
+        if self.ballots_of(tour).any(|other| other != ballot && live_turns(other) > 0) {
+            return false;
+        }
+        let free = TourStock::new(self, tour).callable(ballot, None);
+        match live_turns(ballot) {
+            0 => free > 0,
+            live => free / u64::from(self.ticket_limit(tour).unwrap_or(1)) > live,
+        }
+    }
+
     /// The buyer of an existing hold, or of the order that was placed with it.
     pub(super) fn claimant_of(&self, hold: HoldId, ticket: Option<TicketNumber>) -> Claimant {
         Claimant::Buyer { round: self.tours.hold_rounds.get(hold.counter()).copied(), ticket }

@@ -1,16 +1,23 @@
 //! `RestoreTurn`, and how an exclusion ends a place and a readmission gives it back.
 //!
 //! A restored place keeps its position, so nobody moves ahead of the draw. If the queue has passed that position, the
-//! place waits among the buyers who returned after a missed call.
+//! place waits among the buyers who returned after a missed call. A round that has ended takes no more steps, so it calls
+//! such a place at once, and only if an exclusion has cost it its turn.
 
 use super::key;
 use crate::group_state::Events;
 use crate::shard::Shard;
+use crate::shard::deadlines::Due;
 use crate::shard::queue::TicketStanding;
+use crate::shard::showtime::RoundEnd;
 use crate::{
-    Event, LeaveQueue, Outcome, PLACE_HISTORY_LEN_MAX, QueueId, RESTORED_TURNS_MAX, Refusal, RestoredTurn,
+    Event, LeaveQueue, Millis, Outcome, PLACE_HISTORY_LEN_MAX, QueueId, RESTORED_TURNS_MAX, Refusal, RestoredTurn,
     SaleAudience, TicketId, TicketNumber, TourId, TurnObstacle, UserId,
 };
+
+/// The time to claim a turn in a round that has ended, unless that is a ballot. The buyer learns of the turn by email, and
+/// cannot return after missing it.
+const ENDED_ROUND_CLAIM_TTL: Millis = Millis::from_secs(48 * 3_600);
 
 impl Shard {
     pub(in crate::shard) fn restore_turn(
@@ -40,6 +47,10 @@ impl Shard {
         let id = round.showtime();
         let queue = &self.queue(round).queue;
         let number = queue.ticket_of(user).filter(|&number| queue.is_unused(number))?;
+        // In a round that has ended, a missed call is final, and a buyer who has returned after one waits in vain.
+        let has_lapsed = self.has_round_ended(self.queue(round))
+            && queue.is_passed(number)
+            && matches!(queue.standing(number), TicketStanding::Waiting | TicketStanding::Expired);
 
         // An unused ticket is refused only after a missed call. Asking first would compute its position once more.
         if self.leave_queue(&LeaveQueue { showtime: id, user, ticket: number }, events).is_err() {
@@ -50,7 +61,7 @@ impl Shard {
                 return None;
             }
         }
-        Some(TicketId { queue: round, number })
+        (!has_lapsed).then_some(TicketId { queue: round, number })
     }
 
     fn owner_of_place(&self, ticket: TicketId) -> UserId {
@@ -61,7 +72,7 @@ impl Shard {
     pub(in crate::shard) fn turn_obstacle(&self, ticket: TicketId, is_readmission: bool) -> Option<TurnObstacle> {
         let round = self.queue(ticket.queue);
         let owner = self.owner_of_place(ticket);
-        if round.is_superseded() {
+        if self.has_round_ended(round) && !self.may_call_in_ended_round(ticket, is_readmission) {
             Some(TurnObstacle::RoundEnded)
         } else if !round.queue.standing(ticket.number).is_over() {
             Some(TurnObstacle::NotEnded)
@@ -80,6 +91,15 @@ impl Shard {
         } else {
             None
         }
+    }
+
+    /// Whether an exclusion has cost this place its turn, and the tour can still honour one.
+    fn may_call_in_ended_round(&self, ticket: TicketId, is_readmission: bool) -> bool {
+        let Some(tour) = ticket.queue.tour() else { return false };
+        self.queue(ticket.queue).queue.is_passed(ticket.number)
+            && (is_readmission || self.was_ended_by_exclusion(ticket))
+            && self.is_tour_selling(tour)
+            && (self.ballot(ticket.queue.showtime()).is_none() || self.has_seats_for_another_winner(tour, ticket.queue))
     }
 
     /// Whether a person's access code or address may have passed to somebody else. Any version of the gate counts.
@@ -121,6 +141,7 @@ impl Shard {
     pub(in crate::shard) fn restore_place(&mut self, ticket: TicketId, is_readmission: bool, events: &mut Events) {
         let id = ticket.queue.showtime();
         let now = self.state.now;
+        let has_round_ended = self.has_round_ended(self.queue(ticket.queue));
         for user in Vec::from_iter(self.identity.linked_ids(self.owner_of_place(ticket))) {
             if self.queue(ticket.queue).queue.ticket_of(user) != Some(ticket.number) {
                 self.end_place(ticket.queue, user, events);
@@ -133,7 +154,26 @@ impl Shard {
             self.place_history.restored_turns.insert(key(ticket), &turns);
         }
         events.push(id, Event::PlaceRestored { ticket: ticket.number, is_passed });
+        if has_round_ended {
+            self.call_in_ended_round(ticket, events);
+        }
         self.schedule_step(id);
+    }
+
+    /// Calls a passed place that was just restored.
+    fn call_in_ended_round(&mut self, ticket: TicketId, events: &mut Events) {
+        let id = ticket.queue.showtime();
+        let now = self.state.now;
+        let claim_by = now + self.ballot(id).map_or(ENDED_ROUND_CLAIM_TTL, |ballot| ballot.turn);
+        let round = self.showtime_mut(id);
+        if !round.is_superseded() {
+            // A round that is merely closed lets nobody use their turn.
+            round.round_end.set(Some(RoundEnd::Superseded));
+        }
+        round.queue.call_without_step(ticket.number, claim_by, now);
+        self.deadlines.insert(claim_by, Due::RecallClaim(id, ticket.number));
+        self.await_repeat_invitations(id, &[ticket.number]);
+        events.push(id, Event::QueueRecalled { tickets: vec![ticket.number], claim_by });
     }
 
     /// Counts the holds and orders of a ticket's earlier turns towards the session that it has just begun.

@@ -93,6 +93,21 @@ fn counter_customers_and_barred_people_are_skipped() {
 }
 
 #[test]
+fn person_belongs_only_to_the_first_of_overlapping_exclusions() {
+    check(expect![[r#"
+        tour fifo                       => created
+        1s u1 joinround net=1           => #1 called
+        2s u2 joinround net=1           => #2 called
+        2s org tour exclude u1          => exclusion 1
+        3s org see group net=1          => u2
+        3s org see impact u1 u2         => people 1, excluded 1, places 1
+        3s org tour exclude net=1 max=1 => exclusion 2
+        4s org tour undo 1              => done
+        5s org see queue                => u1 called, u2 left
+    "#]]);
+}
+
+#[test]
 fn baskets_and_unpaid_orders_end_at_once() {
     check(expect![[r#"
         tour fifo               => created
@@ -231,6 +246,19 @@ fn closing_the_account_does_not_free_a_barred_address() {
 }
 
 #[test]
+fn undo_frees_the_address_of_a_closed_account_and_leaves_its_entry_withdrawn() {
+    check(expect![[r#"
+        tour draw opens=10s ballot=100s limit=2 => created
+        1s ann joinround mail=ann@example.org   => #1 prequeue
+        2s org tour exclude ann                 => exclusion 1
+        3s ann people closed                    => done
+        4s org tour undo 1                      => done
+        5s bob joinround mail=ann@example.org   => #2 prequeue
+        5s org see entrants 0                   => #1 ann left, #2 bob prequeue
+    "#]]);
+}
+
+#[test]
 fn address_of_an_account_is_barred_only_with_its_owner() {
     check(expect![[r#"
         tour fifo                           => created
@@ -254,6 +282,31 @@ fn inbox_of_a_barred_order_cannot_order_again() {
         3s bob join                             => #2 called
         3s bob orders A2 mail=Ann+x@example.org => refused: the organiser has excluded this buyer from the sale
         3s bob order h2                         => o2 pendingPayment until 603s: A2, 5000
+    "#]]);
+}
+
+#[test]
+fn address_of_an_unpaid_order_is_not_barred() {
+    check(expect![[r#"
+        tour fifo                             => created
+        1s ann join                           => #1 called
+        1s ann orders A1 mail=bob@example.org => o1 pendingPayment until 601s: A1, 5000
+        2s org tour exclude ann               => exclusion 1
+        3s bob join                           => #2 called
+        3s bob buys A1 mail=bob@example.org   => o2 completed: A1, 5000, captured 5000
+    "#]]);
+}
+
+#[test]
+fn address_of_a_refunded_order_is_barred() {
+    check(expect![[r#"
+        tour fifo                             => created
+        1s ann join                           => #1 called
+        1s ann buys A1                        => o1 completed: A1, 5000, captured 5000
+        2s org tour exclude ann delay=0s      => exclusion 1
+        3s org tour readmit 1 ann             => done
+        4s org tour exclude ann               => exclusion 2
+        5s bob joinround mail=ann@example.org => refused: the organiser has excluded this buyer from the sale
     "#]]);
 }
 
@@ -478,6 +531,113 @@ fn readmission_after_the_refund_gives_the_turn_back() {
         3s ann see history               => #1 called, chose seats, readmitted at 3s
         3s ann see notice                => exclusion 1, readmitted at 3s: places 1, refunded 1; ann@example.org
         4s ann buys A1                   => o2 completed: A1, 5000, captured 5000
+    "#]]);
+}
+
+#[test]
+fn refunded_buyer_gets_a_long_turn_in_a_superseded_round_within_its_cap() {
+    check(expect![[r#"
+        tour fifo                        => created
+        0s org tour round fifo opens=60s => created
+        1s ann join                      => #1 called
+        1s ann buys A1 A2                => o1 completed: A1 A2, 10000, captured 10000
+        2s org tour exclude ann delay=0s => exclusion 1
+        3s org tour cap 1                => done
+        70s org tour readmit 1 ann       => done
+        70s org restart                  => restarted
+        70s ann see deadline             => 172870s
+        70s ann see notice               => exclusion 1, readmitted at 70s: places 1, refunded 2; ann@example.org
+        900s ann claim                   => #1 shopping until 1500s
+        900s ann hold A1 A2 on=date1     => refused: the round's cap leaves only 1 more places
+        900s ann buys A1                 => o2 completed: A1, 5000, captured 5000
+    "#]]);
+}
+
+#[test]
+fn superseded_round_calls_only_the_places_that_it_has_passed() {
+    check(expect![[r#"
+        tour fifo room=1 claim=100s      => created
+        0s org tour round fifo opens=60s => created
+        1s repeat 4 u{} join             => #4 waiting
+        2s org tour exclude u2 u4        => exclusion 1
+        3s u1 leave                      => done
+        70s org tour undo 1              => done
+        71s org see queue                => u1 left, u2 called, u3 called, u4 left
+        71s org tour restore 4           => refused: the round has ended
+    "#]]);
+}
+
+#[test]
+fn call_that_was_missed_for_good_does_not_return() {
+    check(expect![[r#"
+        tour fifo claim=5s               => created
+        0s org tour round fifo opens=60s => created
+        1s ann join                      => #1 called
+        70s org tour exclude ann         => exclusion 1
+        71s org tour readmit 1 ann       => done
+        71s org see queue                => ann left
+    "#]]);
+}
+
+#[test]
+fn closed_round_gives_a_turn_back_while_a_later_one_calls() {
+    check(expect![[r#"
+        tour fifo                        => created
+        0s org tour round fifo opens=60s => created
+        1s ann join                      => #1 called
+        2s org tour exclude ann          => exclusion 1
+        3s org close                     => done
+        70s org tour readmit 1 ann       => done
+        70s ann buys A1                  => o1 completed: A1, 5000, captured 5000
+    "#]]);
+}
+
+#[test]
+fn turn_of_an_ended_round_returns_only_while_the_tour_sells() {
+    check(expect![[r#"
+        tour fifo                        => created
+        0s org tour round fifo opens=60s => created
+        1s ann join                      => #1 called
+        2s org tour exclude ann          => exclusion 1
+        70s org close on=round2          => done
+        71s org tour readmit 1 ann       => done
+        71s ann see history              => #1 left (Excluded)
+        72s org open on=round2           => done
+        73s org tour restore 1           => done
+        73s ann see history              => #1 called, restored at 73s
+    "#]]);
+}
+
+#[test]
+fn winner_of_a_superseded_ballot_is_invited_and_promised_seats_again() {
+    check(expect![[r#"
+        tour draw opens=10s ballot=100s limit=2 => created
+        0s org tour round fifo opens=60s        => created
+        open 2                                  => done
+        1s ann joinround mail=ann@example.org   => #1 prequeue
+        11s org tour exclude ann                => exclusion 1
+        70s org tour readmit 1 ann              => done
+        70s ann see deadline                    => 170s
+        71s bob join on=round2                  => #1 waiting
+        170s ann see deadline                   => 270s
+        171s ann buys A1 A2                     => o1 completed: A1 A2, 10000, captured 10000
+    "#]]);
+}
+
+#[test]
+fn readmitted_winner_takes_no_seats_that_are_promised_to_another() {
+    check(expect![[r#"
+        tour draw opens=10s ballot=100s limit=2        => created
+        0s org tour round fifo opens=60s               => created
+        open 3                                         => done
+        1s repeat 5 u{} joinround mail=u{}@example.org => #5 prequeue
+        11s org tour exclude u1                        => exclusion 1
+        70s org tour readmit 1 u1                      => done
+        70s org see queue                              => u1 left, u5 called, u4 closed, u2 closed, u3 closed
+        70s org tour restore 1                         => refused: the round has ended
+        71s u5 leave                                   => done
+        72s org tour restore 1                         => done
+        72s u1 see history                             => #1 called, restored at 72s
     "#]]);
 }
 

@@ -113,16 +113,13 @@ impl Shard {
             if !users.iter().any(|&user| self.has_gate_record(id.own_queue(), user)) {
                 continue;
             }
-            // Otherwise a barred person could close the account, and enter again with the same address.
-            if id.tour().is_some_and(|tour| self.is_barred(tour, account)) {
-                continue;
-            }
             for &user in &users {
                 if let Some(ticket) = self.showtimes[&id].queue.ticket_of(user) {
                     // This is refused only if the entry is over already.
                     let _ = self.leave_queue(&LeaveQueue { showtime: id, user, ticket }, events);
                 }
             }
+            // The address's claim stays, so the gate refuses it for as long as the account is barred.
             self.disqualify(id.own_queue(), account);
         }
         Outcome::Done

@@ -115,6 +115,18 @@ impl Shard {
         closed.is_superseded() || !is_ahead && self.calling_round(tour).is_some()
     }
 
+    /// Whether a round is superseded, or has closed and has no turns left while another one calls.
+    pub(in crate::shard) fn has_round_ended(&self, round: &Showtime) -> bool {
+        let head = &round.queue.head;
+        let is_deserted = head.state == QueueState::Closed && head.active == 0 && round.frozen_since().is_none();
+        round.is_superseded() || is_deserted && self.is_past_round(round)
+    }
+
+    /// Whether a tour has a date on sale, and its current round has not stopped the sale by closing.
+    pub(in crate::shard) fn is_tour_selling(&self, tour: TourId) -> bool {
+        self.dates_on_sale(tour).next().is_some() && !self.showtimes[&self.current_round(tour)].has_stopped_turns()
+    }
+
     /// Whether a date's waitlist may take entries: it must not overtake the buyers of a later round, or of a ballot.
     pub(in crate::shard) fn has_last_round_opened(&self, date: ShowtimeId) -> bool {
         let Some(tour) = self.tour_of(date) else { return true };

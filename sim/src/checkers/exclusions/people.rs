@@ -28,6 +28,8 @@ pub(super) struct Order {
     pub(super) user: UserId,
     pub(super) hold: HoldId,
     pub(super) inbox: AddressKey,
+    /// Whether it has bought its seats, even if they were refunded since.
+    pub(super) was_paid: bool,
     /// The card that bought it while review was on.
     pub(super) card: Option<CardHash>,
     /// The paid tickets that were neither refunded nor scanned.

@@ -1,8 +1,9 @@
 //! An exclusion ends all places of its people. A place that is given back keeps its position, and is its owner's only
-//! live place in the round. It is called ahead of the cursor only if the cursor has passed it.
+//! live place in the round. It is called ahead of the cursor only if the cursor has passed it. A round that has ended gives
+//! back only passed places, and calls them at once.
 
 use super::{Lines, QueueModel, Ticket, is_over};
-use vestibule_engine::{Event, QueueState, ShowtimeId, TicketNumber, TicketState, UserId};
+use vestibule_engine::{Event, QueueState, ShowtimeId, TicketNumber, TicketState, Timestamp, UserId};
 
 impl QueueModel {
     /// Whether a ticket that missed its call may count as given up. That happens to a restored winner whose turn ends while
@@ -28,6 +29,12 @@ impl QueueModel {
             let said = if is_passed { "passed" } else { "not reached" };
             return Err(format!("position {place} was restored as {said}, but the cursor is at {}", self.cursor));
         }
+        if self.state == QueueState::Closed {
+            if !is_passed {
+                return Err(format!("position {place} was restored, but the round ended before reaching it"));
+            }
+            self.owed_call = Some(number);
+        }
 
         let state = match self.state {
             QueueState::Scheduled | QueueState::Prequeue => TicketState::Prequeue,
@@ -37,6 +44,20 @@ impl QueueModel {
         ticket.has_missed = false;
         ticket.is_back = is_passed;
         self.current.insert(user, number);
+        Ok(())
+    }
+
+    pub(super) fn call_in_ended_round(
+        &mut self,
+        at: Timestamp,
+        restored: TicketNumber,
+        called: &[TicketNumber],
+        claim_by: Timestamp,
+    ) -> Result<(), String> {
+        if called != [restored] {
+            return Err(format!("a round that has ended restored ticket {restored}, but called {called:?}"));
+        }
+        self.ticket(restored)?.call(at, claim_by);
         Ok(())
     }
 }

@@ -74,6 +74,19 @@ fn detects_restored_place_beside_a_newer_one() {
 }
 
 #[test]
+fn detects_winner_who_is_not_called_after_the_end_of_the_ballot() {
+    let mut tour = TourStage::on_general_sale(true);
+    exclude_and_undo(&mut tour, 9);
+
+    let what = tour.violation::<Lines>(in_events(|event| {
+        if let Event::QueueRecalled { tickets, .. } = event {
+            tickets.clear();
+        }
+    }));
+    assert!(what.contains("a round that has ended restored ticket"), "{what}");
+}
+
+#[test]
 fn restored_winner_needs_another_invitation() {
     let mut tour = TourStage::in_ballot(true);
     let ticket = first_ticket(tour.id.first_round());
