@@ -74,7 +74,7 @@ async fn guest_who_is_readmitted_before_the_refund_is_told_that_the_tickets_stay
     let [email] = fixture.expect_emails().await;
     assert_contains_all(&email.text, &["Your exclusion has been lifted", "remain valid"]);
     assert!(!email.text.contains("stay cancelled"), "{}", email.text);
-    assert_eq!(link_in(&email.text), format!("/showtimes/{}", tour.dates[0]));
+    assert_eq!(link_in(&email.text), format!("/showtimes/{}?lang=en", tour.dates[0]));
 }
 
 #[tokio::test(start_paused = true)]

@@ -288,6 +288,8 @@ async fn hash_is_the_same_on_all_gateways_and_differs_between_tours() {
 #[tokio::test(start_paused = true)]
 async fn nothing_enters_the_log_while_review_is_off() {
     let world = behind_proxy(&World::new());
+    // The first signal makes the gateway create the key.
+    join(&reviewed_tour(&world).await, TOUT, &[]).await;
     let tour = reviewed_tour(&world).await;
     set_review(&tour, false).await;
     *world.cluster.log.lock() = Some(Vec::new());
