@@ -3,9 +3,7 @@
 //! Gateways compute the signals, so no address and no provider's fingerprint enters the log. The engine stores them and
 //! pages them out. `docs/engine/exclusions.md` has the rules.
 
-use crate::{
-    Credentials, IdentityCommand, JoinQueue, Millis, RecordPayment, ShardCommand, ShowtimeId, TicketId, UserId,
-};
+use crate::{Credentials, Millis, RecordPayment, ShowtimeId, TicketId, UserId};
 use serde::{Deserialize, Serialize};
 
 /// How long a round's signals are kept after its opening.
@@ -122,19 +120,6 @@ pub struct JoinRound {
     pub credentials: Option<Credentials>,
     /// The signals.
     pub signals: Signals,
-}
-
-impl JoinRound {
-    /// The command that only joins. A retry is recognised by it, because the retry may come from another network.
-    pub fn without_signals(&self) -> ShardCommand {
-        let &Self { showtime, user, .. } = self;
-        match self.credentials.clone() {
-            Some(credentials) => {
-                ShardCommand::Identity(Box::new(IdentityCommand::Qualify { showtime, user, credentials, joins: true }))
-            }
-            None => ShardCommand::JoinQueue(JoinQueue { showtime, user }),
-        }
-    }
 }
 
 /// Like [`RecordPayment`], by which alone a retry is recognised. If the order's tour has barred the card, an unpaid order

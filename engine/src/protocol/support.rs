@@ -1,7 +1,8 @@
 //! Support: what happened to a person's places in a tour, and giving a turn back. It needs level 7.
 
 use crate::{
-    ExactAddress, ExclusionNotice, OrderId, Signals, TicketId, TicketNumber, TicketState, TicketView, Timestamp, UserId,
+    ExactAddress, ExclusionNotice, OrderId, Signals, TicketId, TicketNumber, TicketState, TicketView, Timestamp,
+    TurnObstacle, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -44,36 +45,6 @@ pub enum PlaceEnding {
     Excluded,
     /// Its round closed for good before calling it.
     RoundEnded,
-}
-
-/// Why staff cannot give a place its turn back. If several apply, the first is given.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum TurnObstacle {
-    /// The round has ended. A turn that an exclusion has cost still returns while the tour sells, and in a ballot only
-    /// if seats can be promised.
-    #[error("the round has ended")]
-    RoundEnded,
-    /// The place waits, or has its turn now.
-    #[error("the place has not ended")]
-    NotEnded,
-    /// Its owner is barred.
-    #[error("the buyer is excluded: readmit them instead")]
-    Excluded,
-    /// Its owner has lost their access code, or has closed the account with which they entered a ballot.
-    #[error("the buyer may no longer take part in the round")]
-    NotEligible,
-    /// Its owner has a turn in the round, or waits further ahead.
-    #[error("the buyer has a better place in the round")]
-    HasBetterPlace,
-    /// Its owner gave it up and had another entry in the draw, so that they could choose the better of two draws.
-    #[error("the buyer gave this place up, and had another entry in the draw")]
-    HadOtherEntry,
-    /// Its owner has as many tickets as the tour allows.
-    #[error("the buyer has reached the ticket limit")]
-    AtLimit,
-    /// Its turn was given back [`RESTORED_TURNS_MAX`] times.
-    #[error("the turn was given back too often")]
-    TooOften,
 }
 
 /// A turn that was given back after the queue had passed its place. It is stored.

@@ -3,7 +3,6 @@
 //! Only the edge knows which proxies to believe, and only the queue service knows whether the tour has review on. The
 //! origin is task-local, so that the pages and routes between them need not pass it on.
 
-use http::HeaderValue;
 use std::net::IpAddr;
 
 /// What the edge has verified about a request. It has no `Debug`, because no log may show the address.
@@ -12,7 +11,7 @@ pub(crate) struct Origin {
     /// The client's IP address, if the gateway knows its proxies.
     pub(crate) address: Option<IpAddr>,
     /// What a trusted proxy said about the request. It is never empty.
-    pub(crate) label: Option<HeaderValue>,
+    pub(crate) label: Option<Box<[u8]>>,
 }
 
 tokio::task_local!(static ORIGIN: Origin);

@@ -39,7 +39,7 @@ impl Origins {
             && let Some(value) = request.headers.get_all(name).iter().next_back()
             && !value.is_empty()
         {
-            origin.label = Some(value.clone());
+            origin.label = Some(value.as_bytes().into());
         }
         Some(origin)
     }

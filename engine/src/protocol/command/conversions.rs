@@ -109,6 +109,22 @@ impl crate::AmendSale {
     }
 }
 
+impl crate::JoinRound {
+    /// The command that only joins. A retry is recognised by it, because the retry may come from another network.
+    pub fn without_signals(&self) -> ShardCommand {
+        let &Self { showtime, user, .. } = self;
+        match self.credentials.clone() {
+            Some(credentials) => ShardCommand::Identity(Box::new(crate::IdentityCommand::Qualify {
+                showtime,
+                user,
+                credentials,
+                joins: true,
+            })),
+            None => ShardCommand::JoinQueue(crate::JoinQueue { showtime, user }),
+        }
+    }
+}
+
 impl CreateOrder {
     /// The command of an earlier level that places the same order, without its language and payment. A retry is
     /// recognised by that command, so that it also replays across an upgrade.

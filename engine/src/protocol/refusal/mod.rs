@@ -316,7 +316,7 @@ pub enum Refusal {
     NoSuchExclusion,
     /// The place cannot get its turn back.
     #[error("{0}")]
-    TurnNotRestorable(crate::TurnObstacle),
+    TurnNotRestorable(TurnObstacle),
 }
 
 impl From<crate::PricingRefusal> for Refusal {

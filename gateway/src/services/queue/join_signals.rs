@@ -43,7 +43,7 @@ impl JoinSignals {
         Some(Signals {
             network: origin.address.map(|address| key.network(address)).unwrap_or_default(),
             mail_domain: self.mail_domain(caller).await.map(|domain| key.mail_domain(&domain)).unwrap_or_default(),
-            label: origin.label.map(|label| key.label(label.as_bytes())).unwrap_or_default(),
+            label: origin.label.map(|label| key.label(&label)).unwrap_or_default(),
         })
     }
 
