@@ -230,10 +230,10 @@ wait-hours = { $from } bis { $to } Stunden
 
 ## Prüfung und Ausschluss in einer Tournee
 
-touts-notice = Zum Schutz vor Schwarzhandel speichert der Veranstalter Ihr Netzwerk, Ihren E-Mail-Anbieter und Ihre Zahlungskarte in codierter Form, dazu gegebenenfalls die Bewertung seines Bot-Schutzes. Jede Entscheidung trifft ein Mensch. Der Code Ihrer Karte wird 28 Tage nach dem letzten Termin gelöscht, alles andere 90 Tage nach dem Verkaufsstart.
+touts-notice = Zum Schutz vor Schwarzhandel speichert der Veranstalter Ihr Netzwerk, Ihren E-Mail-Anbieter und Ihre Zahlungskarte in codierter Form, dazu gegebenenfalls die Bewertung seines Bot-Schutzes. Niemand wird automatisch ausgeschlossen. Die Angaben zu Ihrer Karte werden 28 Tage nach dem letzten Termin gelöscht, alles andere 90 Tage nach dem Verkaufsstart.
 your-reference = Ihre Referenz:
 excluded-head = Der Veranstalter hat Sie von diesem Verkauf ausgeschlossen
-excluded-reason = Seine Begründung:
+excluded-reason = Begründung:
 excluded-refund-at = Ihre ungenutzten Tickets werden am { $when } storniert und erstattet, falls der Veranstalter die Entscheidung nicht zurücknimmt.
 excluded-refunded = Ihre ungenutzten Tickets sind storniert, und Sie erhalten den Kaufpreis zurück.
 excluded-contest = Diese Entscheidung hat ein Mensch getroffen. Wenn Sie sie für einen Irrtum halten, wenden Sie sich an:

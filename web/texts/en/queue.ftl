@@ -230,10 +230,10 @@ wait-hours = { $from } to { $to } hours
 
 ## Review and exclusion in a tour
 
-touts-notice = To keep touts out, the organiser stores coded forms of your network, your email provider and your payment card, and any rating by its bot protection. A person makes every decision. Your card’s code is deleted 28 days after the last date, and the rest 90 days after the sale opens.
+touts-notice = To keep touts out, the organiser stores coded forms of your network, email provider and payment card, and any rating from its bot protection. Nobody is excluded automatically. The data about your card is deleted 28 days after the last performance, and the rest 90 days after the sale opens.
 your-reference = Your reference:
 excluded-head = The organiser has excluded you from this sale
-excluded-reason = Their reason:
+excluded-reason = Reason:
 excluded-refund-at = Your unused tickets will be cancelled and refunded on { $when }, unless the organiser reverses this decision.
 excluded-refunded = Your unused tickets are cancelled, and you get back what you paid for them.
 excluded-contest = A person made this decision. If you think that it’s a mistake, contact:

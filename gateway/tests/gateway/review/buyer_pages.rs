@@ -141,6 +141,8 @@ async fn order_page_announces_the_refund_and_its_link_withholds_the_reason() {
 
     let announcement = [EXCLUDED, REASON, CONTACT, "will be cancelled and refunded on"];
     assert_contains_all(&buyer.open(&order).await.html, &announcement);
+    assert!(buyer.page.contains(&format!("href=\"mailto:{CONTACT}\"")));
+    assert!(!buyer.page.contains("Order confirmed") && !buyer.page.contains("See you on"), "{}", buyer.page.html);
     let mut friend = Browser::new(&world);
     let is_discreet = |html: &str| [EXCLUDED, REASON, "Your reference"].iter().all(|text| !html.contains(text));
     assert_contains_all(&friend.open(&link).await.html, &["The organiser will cancel these tickets on", CONTACT]);

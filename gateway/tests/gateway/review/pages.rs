@@ -71,7 +71,7 @@ async fn group_leads_to_its_members_and_can_be_narrowed() {
         references.push(join_from(&tour, TOUT).await.1);
     }
     let mut staff = staff_on(&tour, "review").await;
-    assert_eq!(between(&staff.page, "data-name=\"Places\">", "<"), "51");
+    assert_eq!(between(&staff.page, "data-name=\"Queue places\">", "<"), "51");
     let members = staff.page.link(&staff_path(&tour, "review/members?"));
 
     let narrowed = staff.page.link(&staff_path(&tour, "review?by=mailDomain&network="));
@@ -237,7 +237,7 @@ async fn exclusion_is_undone_for_one_person_and_then_for_everybody() {
     let (mut bob, second) = join_from(&tour, FAN).await;
     exclude(&tour, &[&first, &second]).await;
     let mut staff = staff_on(&tour, "exclusions/1").await;
-    assert_contains_all(&staff.page.html, &[REASON, CONTACT, &first, &second, "stay refunded"]);
+    assert_contains_all(&staff.page.html, &[REASON, CONTACT, &first, &second, "Removed", "stay refunded"]);
 
     staff.submit(&staff_path(&tour, "exclusions/1/readmit"), &[]).await;
     assert_contains_all(&staff.page.html, &["We’ve readmitted this buyer", "Readmitted on", "Joined"]);

@@ -171,11 +171,11 @@ async fn find_and_exclude(sale: &Sale<'_>, tout_orders: usize) {
     };
     staff.open(&format!("{review}?by=mailDomain")).await;
     assert_eq!(between(&staff.page, "class=\"address\"><bdi>", "<"), "tout.example");
-    assert_eq!([largest(&staff, "Places"), largest(&staff, "Orders")], [TOUT_ACCOUNTS, tout_orders]);
+    assert_eq!([largest(&staff, "Queue places"), largest(&staff, "Orders")], [TOUT_ACCOUNTS, tout_orders]);
     staff.open(&format!("{review}?by=card")).await;
     assert_eq!([largest(&staff, "Tickets"), largest(&staff, "Cards")], [tout_orders * LIMIT, 1]);
     staff.open(&review).await;
-    assert_eq!(largest(&staff, "Places"), TOUT_ACCOUNTS + 1);
+    assert_eq!(largest(&staff, "Queue places"), TOUT_ACCOUNTS + 1);
     assert!(!staff.page.contains(TOUT_ADDRESS));
 
     let preview = staff.page.link(&format!("{}/exclusions/preview?", sale.root));

@@ -176,11 +176,12 @@ impl Submission {
     }
 }
 
-/// The entries of a pasted list, each with the number of its line. Tabs separate the cells of a spreadsheet.
+/// The entries of a pasted list, each with the number of its line. Tabs separate the cells of a spreadsheet, and
+/// CSV files quote them.
 fn split_list(text: &str) -> impl Iterator<Item = (u64, &str)> {
     let lines = (1..).zip(text.lines());
     let entries = lines.flat_map(|(number, line)| line.split([',', ';', '\t']).map(move |it| (number, it.trim())));
-    entries.filter(|(_, entry)| !entry.is_empty())
+    entries.map(|(number, entry)| (number, entry.trim_matches('"'))).filter(|(_, entry)| !entry.is_empty())
 }
 
 fn parse_delay(hours: &str) -> Option<Millis> {
@@ -210,6 +211,12 @@ mod tests {
     fn list_is_split_at_line_ends_and_separators() {
         let entries: Vec<_> = split_list("\r\n 1-0042, 1-0043;\r\n\r\nann@example.org\tA-00001-7Q ").collect();
         assert_eq!(entries, [(2, "1-0042"), (2, "1-0043"), (4, "ann@example.org"), (4, "A-00001-7Q")]);
+    }
+
+    #[test]
+    fn quotes_of_a_csv_file_are_ignored() {
+        let entries: Vec<_> = split_list(r#""A-00001-7Q","ann@example.org","""#).collect();
+        assert_eq!(entries, [(1, "A-00001-7Q"), (1, "ann@example.org")]);
     }
 
     #[test]
