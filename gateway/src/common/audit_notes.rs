@@ -7,10 +7,11 @@
 use super::effects::{self, Effects};
 use std::fmt::Display;
 use vestibule_cluster::ClusterCalls;
-use vestibule_engine::{Currency, GetRefundReaching, Money, OrderView, Timestamp};
+use vestibule_engine::{Currency, ExclusionNumber, GetRefundReaching, Money, OrderView, Timestamp};
 
 const PREFIX: char = '@';
 const CONTINUATION: &str = "@+";
+const EXCLUSION_PREFIX: &str = "exclusion_";
 /// The engine's limit on a subject, in bytes.
 const SUBJECT_LEN_MAX: usize = 60;
 /// The limit on a value or a label, in bytes.
@@ -134,6 +135,21 @@ pub(crate) fn action(name: &str) {
 /// Names what the request created, where the command's outcome does not.
 pub(crate) fn created(id: impl Display) {
     effects::update(|effects| effects.created.extend([id.to_string()]));
+}
+
+/// Names an exclusion of the request's tour.
+pub(crate) fn exclusion(number: ExclusionNumber) {
+    created(format!("{EXCLUSION_PREFIX}{}", number.0));
+}
+
+/// Parses a subject that names an exclusion.
+pub(crate) fn parse_exclusion(id: &str) -> Option<ExclusionNumber> {
+    id.strip_prefix(EXCLUSION_PREFIX)?.parse().ok().map(ExclusionNumber)
+}
+
+/// Notes how many of something the action concerns.
+pub(crate) fn count(field: &str, len: usize) {
+    add(&Note { field, before: "", after: &len.to_string(), label: "" });
 }
 
 /// Notes a value before and after, unless they are equal.

@@ -42,9 +42,9 @@ fn parse_target(target: ExclusionTargetInput) -> Result<Selection, ServiceError>
     }
 }
 
-fn group_body(group: &SignalGroup) -> SignalGroupBody {
+fn group_body(by: SignalKind, group: &SignalGroup) -> SignalGroupBody {
     SignalGroupBody {
-        value: format_signal(group.value),
+        value: format_signal(by, group.value),
         name: group.name.clone(),
         places: group.places,
         orders: group.orders,
@@ -62,7 +62,7 @@ pub(super) async fn list_groups(
     let by = query.text("by").map_or(Ok(SignalKind::Network), parse_signal_kind)?;
     let filter = parse_signal_filter(|name| query.text(name))?;
     let found = app.review.list_groups(caller, tour, by, filter).await?;
-    let items = found.groups.iter().map(group_body).collect();
+    let items = found.groups.iter().map(|group| group_body(by, group)).collect();
     json(StatusCode::OK, &SignalGroupList { by: by.into(), counted_at: found.counted_at.into(), items })
 }
 
@@ -85,7 +85,8 @@ pub(super) async fn preview(
     Body(target): Body<ExclusionTargetInput>,
 ) -> ApiResult<ExclusionPreviewBody> {
     let selection = parse_target(target)?;
-    let ExclusionPreview { impact, cutoff, unmatched } = app.review.preview_exclusion(caller, tour, &selection).await?;
+    let ExclusionPreview { impact, cutoff, unmatched, .. } =
+        app.review.preview_exclusion(caller, tour, &selection).await?;
     json(StatusCode::OK, &ExclusionPreviewBody::new(impact, cutoff, unmatched))
 }
 

@@ -134,7 +134,7 @@ pub(crate) use review::entrants::{Entrant, EntrantPage};
 pub(crate) use review::exclusions::{ExclusionRequest, Selection};
 pub(crate) use review::filter::{format_signal, parse_signal_filter, parse_signal_kind};
 pub(crate) use review::group_counts::SignalGroup;
-pub(crate) use review::people::{Person, PersonPage, is_person_entry};
+pub(crate) use review::people::{Person, PersonPage, UnreadableEntries};
 pub(crate) use review::previews::ExclusionPreview;
 pub(crate) use rooms::room::Room;
 pub(crate) use sales::ballots::BALLOT_TURN_DEFAULT;

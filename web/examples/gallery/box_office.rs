@@ -148,6 +148,7 @@ fn order() -> OrganiserOrder {
     OrganiserOrder {
         order: "order_8F3K22".to_owned(),
         tour: None,
+        exclusion: None,
         withholds_codes: false,
         codes_at: None,
         show: show(),

@@ -40,7 +40,7 @@ const SETTINGS: &str = "method prequeue beacon claim session session-total hold-
     consent-text-de terms-url imprint-url privacy-url accessibility-url bic colour subject text \
     url events secret ordered per-second connections role retention copied-value more";
 /// Each change as `action|field|before|after|label`.
-const CHANGES: [&str; 27] = [
+const CHANGES: [&str; 28] = [
     "other-dates|copied||price:Stalls|",
     "prices|price|€48|€52.50|Stalls",
     "prices|price|€30|€32|",
@@ -54,6 +54,7 @@ const CHANGES: [&str; 27] = [
     "queue|rate|600|300|",
     "queue|active|500|250|",
     "refund|refund||€48|",
+    "exclude|people||201|",
     "own-refund|refund||€12|",
     "transfer|payment||€96|",
     "exchange-waived|given-away||€60|",

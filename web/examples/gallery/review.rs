@@ -3,9 +3,10 @@
 use super::sample::{AnyPage, add_variant, copy_sample, form_state};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
-    CurrentMember, CursorLinks, EntrantRow, EntrantsPage, ExclusionPage, ExclusionPreviewPage, ExclusionRow, Forms,
-    GroupMembersPage, GroupRow, GroupSignal, GroupTable, GroupView, InheritedView, ListErrorView, OrderLink,
-    OrganiserOrder, PersonExclusion, PersonRow, PlaceRow, ReviewPage, RoundName, SupportPage, TourHeader,
+    BuyerExclusion, CurrentMember, CursorLinks, EntrantRow, EntrantsPage, ExclusionPage, ExclusionPreviewPage,
+    ExclusionRow, Forms, GroupMembersPage, GroupRow, GroupSignal, GroupTable, GroupTotals, GroupView, InheritedView,
+    OrderLink, OrganiserOrder, PersonExclusion, PersonRow, PlaceRow, ReviewPage, RoundName, SupportPage, TourHeader,
+    UnreadableEntry, UnreadableList,
 };
 
 const ROOT: &str = "/organiser/tours/tour_3";
@@ -52,6 +53,7 @@ fn exclusion(number: u16, stage: &'static str) -> ExclusionRow {
         number,
         at: moment(OPENING + HOUR),
         signals: if is_undone { Vec::new() } else { vec!["network", "mailDomain"] },
+        selected: 201,
         stage,
         reason: REASON.to_owned(),
         contact: "fans@example.com".to_owned(),
@@ -129,6 +131,7 @@ fn group_table(by: &'static str) -> GroupTable {
         signals: SIGNALS.into(),
         within: GroupView::default(),
         counted_at: Some(moment(OPENING + HOUR)),
+        totals: GroupTotals { places: 1_842, orders: 410, tickets: 1_390 },
         rows: names.into_iter().zip([[1_201, 230, 2], [14, 3, 3], [2, 0, 0]]).map(row).collect(),
     }
 }
@@ -136,7 +139,8 @@ fn group_table(by: &'static str) -> GroupTable {
 fn add_overviews(samples: &mut Vec<Sample>) {
     let mut add = |name: &str, groups, forms| {
         let exclusions = vec![exclusion(2, "undone"), exclusion(1, "waiting")];
-        add_page(samples, name, "review", Box::new(ReviewPage { tour: header(), groups, exclusions, forms }));
+        let page = ReviewPage { tour: header(), groups, exclusions, forms, unreadable: UnreadableList::default() };
+        add_page(samples, name, "review", Box::new(page));
     };
     for by in SIGNALS {
         let name = format!("review-{}", by.to_lowercase());
@@ -148,10 +152,11 @@ fn add_overviews(samples: &mut Vec<Sample>) {
     let narrowed = GroupTable { within: group(), ..group_table("card") };
     add("review-narrowed", Some(narrowed), form_state(&[], &[("page", "exclude-group")], None));
     add("review-off", None, form_state(&[], &[], Some("review-off")));
-    let wrong = form_state(&[("people", "1-0042\nB-8F3K2-7X")], &[("people", "exclude-people")], None);
-    let entry = ListErrorView { line: 2, column: None, text: "B-8F3K2-7X".to_owned(), reason: "exclude-entry" };
-    add("review-list-mistyped", None, Forms { list_error: Some(entry), ..wrong });
     add("review-list-empty", None, form_state(&[], &[("people", "exclude-people")], None));
+    let mistyped = copy_sample(samples, "review-list-empty", "review-list-mistyped").view::<ReviewPage>();
+    mistyped.forms = form_state(&[("people", "Order\n1-0042\nB-8F3K2-7X")], &[("people", "exclude-entries")], None);
+    let entries = [(1, "Order"), (3, "B-8F3K2-7X")].map(|(line, text)| UnreadableEntry { line, text: text.to_owned() });
+    mistyped.unreadable = UnreadableList { entries: entries.into(), more: 4 };
 }
 
 fn add_members(samples: &mut Vec<Sample>) {
@@ -169,6 +174,7 @@ fn add_previews(samples: &mut Vec<Sample>) {
         cutoff: Some("01c90128c901".to_owned()),
         people: 201,
         already_excluded: 0,
+        sample: Vec::new(),
         unmatched: Vec::new(),
         places: 178,
         unpaid_orders: 2,
@@ -194,9 +200,12 @@ fn add_previews(samples: &mut Vec<Sample>) {
     list.group = None;
     list.cutoff = None;
     list.already_excluded = 3;
+    list.sample = vec![person(Some("buyer17@tout.example"), vec![place("done", Some("bought"), None)])];
     list.unmatched = vec!["1-9042".to_owned(), "nobody@example.org".to_owned()];
     list.forms.values.insert("people".to_owned(), "1-0042\n1-9042\nnobody@example.org".to_owned());
-    add_variant(samples, "exclude-list", "nobody").view::<ExclusionPreviewPage>().people = 0;
+    let nobody = add_variant(samples, "exclude-list", "nobody").view::<ExclusionPreviewPage>();
+    nobody.people = 0;
+    nobody.sample.clear();
 }
 
 fn add_exclusions(samples: &mut Vec<Sample>) {
@@ -240,6 +249,13 @@ fn add_support(samples: &mut Vec<Sample>) {
     add("support-obstacles", Some(people), form_state(&search, &[("page", "support-obstacle")], None));
     add_variant(samples, "support-excluded", "box-office").frame.member = member(&["orders"]);
     add_variant(samples, "office-order", "support").view::<OrganiserOrder>().tour = Some("tour_3".to_owned());
+    add_variant(samples, "office-order-support", "excluded").view::<OrganiserOrder>().exclusion =
+        Some(BuyerExclusion {
+            number: 1,
+            at: moment(OPENING + HOUR),
+            reason: REASON.to_owned(),
+            refund_at: Some(moment(OPENING + HOUR + 2 * DAY)),
+        });
 }
 
 fn add_entrants(samples: &mut Vec<Sample>) {

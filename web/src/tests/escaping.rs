@@ -227,6 +227,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
         order.email.value = other();
         order.name = Some(other());
         order.called.value = other();
+        order.exclusion.iter_mut().for_each(|exclusion| exclusion.reason = other());
         for happened in &mut order.history {
             match &mut happened.what {
                 OrderHistoryEvent::Ordered { channel: Some(channel) } => *channel = other(),
@@ -475,7 +476,7 @@ fn review_with_texts(sample: &mut Sample, text: &str) {
     if sample.is::<ReviewPage>() {
         let page = sample.view::<ReviewPage>();
         texts.push(&mut page.tour.show.title);
-        texts.extend(page.forms.values.values_mut().chain(page.forms.list_error.iter_mut().map(|it| &mut it.text)));
+        texts.extend(page.forms.values.values_mut().chain(page.unreadable.entries.iter_mut().map(|it| &mut it.text)));
         if let Some(groups) = &mut page.groups {
             texts.extend(group_texts(&mut groups.within));
             texts.extend(groups.rows.iter_mut().flat_map(|row| [&mut row.name, &mut row.query]));
@@ -486,6 +487,7 @@ fn review_with_texts(sample: &mut Sample, text: &str) {
     } else if sample.is::<ExclusionPreviewPage>() {
         let page = sample.view::<ExclusionPreviewPage>();
         texts.extend(page.group.iter_mut().flat_map(group_texts));
+        texts.extend(people_texts(&mut page.sample));
         texts.extend(page.unmatched.iter_mut().chain(page.forms.values.values_mut()));
     } else if sample.is::<ExclusionPage>() {
         let page = sample.view::<ExclusionPage>();

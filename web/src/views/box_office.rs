@@ -67,12 +67,23 @@ impl PageView for RefundQuestion {
     }
 }
 
+/// The exclusion that bars the buyer of an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BuyerExclusion {
+    pub number: u16,
+    pub at: Moment,
+    pub reason: String,
+    /// When it refunds the order, if that is still to come.
+    pub refund_at: Option<Moment>,
+}
+
 /// The organiser's page for one order.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct OrganiserOrder {
     pub order: String,
     /// The tour whose support page knows the buyer.
     pub tour: Option<String>,
+    pub exclusion: Option<BuyerExclusion>,
     pub show: Show,
     pub address: String,
     /// The buyer's name, if given.

@@ -20,12 +20,29 @@ pub struct ReviewPage {
     /// The newest first.
     pub exclusions: Vec<ExclusionRow>,
     pub forms: Forms,
+    pub unreadable: UnreadableList,
 }
 
 impl PageView for ReviewPage {
     fn template(&self) -> &'static str {
         "organiser/review/review.html"
     }
+}
+
+/// The entries of a pasted list that cannot be read.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct UnreadableList {
+    /// The first of them.
+    pub entries: Vec<UnreadableEntry>,
+    /// How many others there are.
+    pub more: usize,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct UnreadableEntry {
+    /// Counted from 1.
+    pub line: u64,
+    pub text: String,
 }
 
 /// The groups of one signal.
@@ -39,7 +56,16 @@ pub struct GroupTable {
     pub within: GroupView,
     /// `None` while they are still being counted.
     pub counted_at: Option<Moment>,
+    pub totals: GroupTotals,
     pub rows: Vec<GroupRow>,
+}
+
+/// All places and orders that have the table's signal, including those of groups that it does not list.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct GroupTotals {
+    pub places: u64,
+    pub orders: u64,
+    pub tickets: u64,
 }
 
 /// The people who have some signals in common.
@@ -104,6 +130,8 @@ pub struct ExclusionPreviewPage {
     pub cutoff: Option<String>,
     pub people: u32,
     pub already_excluded: u32,
+    /// Some of the people whom a list names. Empty for a member who may not see orders.
+    pub sample: Vec<PersonRow>,
     /// The entries of a list that match nobody.
     pub unmatched: Vec<String>,
     pub places: u32,
@@ -145,6 +173,8 @@ pub struct ExclusionRow {
     pub at: Moment,
     /// The API's words for the signals of its group. Empty for a list.
     pub signals: Vec<&'static str>,
+    /// The number of people in its preview or its list.
+    pub selected: u32,
     /// The API's word for its stage.
     pub stage: &'static str,
     pub reason: String,

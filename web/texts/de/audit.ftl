@@ -50,6 +50,7 @@ audit-field-uses = Maximale Einlösungen
 audit-field-excluded-types = Ausgenommene Ticketarten
 audit-field-cap = Höchstmenge der Runde
 audit-field-ballot-turn = Kaufzeit für Gewinner (Sekunden)
+audit-field-people = Ausgewählte Personen
 audit-field-review = Prüfung auf Schwarzhändler
 audit-field-seller = Firmenname
 audit-field-address = Adresse

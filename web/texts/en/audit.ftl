@@ -50,6 +50,7 @@ audit-field-uses = Maximum uses
 audit-field-excluded-types = Excluded ticket types
 audit-field-cap = Most the round may sell
 audit-field-ballot-turn = Time for winners to buy (seconds)
+audit-field-people = People selected
 audit-field-review = Review for touts
 audit-field-seller = Legal name
 audit-field-address = Address

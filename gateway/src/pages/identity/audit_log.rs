@@ -7,7 +7,7 @@ use crate::common::time_zones;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::showtime_context::{load_event, load_queue_event};
 use crate::pages::shared::view_models::{moment, money, order_number};
 use crate::pages::shared::visit::Visit;
 use crate::routes::{export_response, parse_format};
@@ -19,8 +19,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_api::Code;
+use vestibule_api::rights::Scope;
 use vestibule_engine::{
-    Actor, AuditEntry, EventId, OrderId, OrganisationId, RoomId, ShowtimeId, Timestamp, UserId, VenueId, plain,
+    Actor, AuditEntry, EventId, OrderId, OrganisationId, RoomId, ShowtimeId, Timestamp, TourId, UserId, VenueId, plain,
 };
 use vestibule_web::views::{AuditChange, AuditEntryRow, AuditSubject, Forms, Topic};
 use vestibule_web::{Language, Words};
@@ -59,8 +60,8 @@ const CATEGORIES: [(&str, &str); 3] = [
     ),
 ];
 /// The fields of notes that state a fact. All others are settings, which have an old and a new value.
-const FACT_FIELDS: [&str; 8] =
-    ["refund", "payment", "given-away", "retained", "reason", "copied", "promo-code", "more"];
+const FACT_FIELDS: [&str; 9] =
+    ["refund", "payment", "given-away", "retained", "reason", "copied", "promo-code", "people", "more"];
 
 /// Builds an entry's row, without its subjects and with its time in `zone`.
 pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow {
@@ -221,8 +222,13 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
     let mut known = BTreeMap::new();
     for audit_entry in found {
         let ids: Vec<String> = audit_entry.subjects.iter().filter(|id| audit_notes::is_id(id)).cloned().collect();
+        let tour = ids.iter().find_map(|id| id.parse::<TourId>().ok());
         let mut subjects = Vec::new();
         for id in ids.iter().take(subjects_max) {
+            if let Some(exclusion) = tour.and_then(|tour| exclusion_subject(caller, words, tour, id)) {
+                subjects.push(exclusion);
+                continue;
+            }
             if !known.contains_key(id) {
                 let named =
                     tokio::time::timeout_at(until, resolve_subject(&app, caller, organisation, words, id)).await;
@@ -283,6 +289,16 @@ fn table(entries: Vec<AuditEntryRow>, zone: &str, language: Language) -> Table {
     Table { heads, rows: rows.collect(), language }
 }
 
+/// The subject with this id, if it is an exclusion. Each tour numbers its own, so the id alone does not identify one.
+fn exclusion_subject(caller: Caller, words: Words, tour: TourId, id: &str) -> Option<AuditSubject> {
+    let number = audit_notes::parse_exclusion(id)?.0.to_string();
+    let may_open = caller.require_scope(Scope::Sales).is_ok();
+    Some(AuditSubject {
+        name: words.say("exclude-number", &[("number", number.as_str())]),
+        url: may_open.then(|| format!("/organiser/tours/{tour}/exclusions/{number}")),
+    })
+}
+
 /// Resolves a subject's id to its display name and the path of its page.
 async fn resolve_subject(
     app: &AppState,
@@ -305,6 +321,12 @@ async fn resolve_subject(
             name: format!("{}, {date}", cached_event.event.details.title),
             url: Some(format!("/organiser/showtimes/{id}/report")),
         };
+    }
+    if let Ok(tour) = id.parse::<TourId>()
+        && let Ok(first_round) = app.queue.get_own_gated(caller, tour.first_round()).await
+        && let Some(cached_event) = load_queue_event(app, &first_round).await
+    {
+        return AuditSubject { name: cached_event.event.details.title.clone(), url: None };
     }
     if let Ok(event) = id.parse::<EventId>()
         && let Ok(cached_event) = app.ctx.cached_event(event).await

@@ -21,7 +21,7 @@ use crate::pages::shared::view_models::{
     current_total, items, line_items, moment, money, order_number, priced_order, show,
 };
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{BuyerChange, OrderWithShowtime, RefundSelection, format_places, refundable_amount};
+use crate::services::{AppState, BuyerChange, OrderWithShowtime, RefundSelection, format_places, refundable_amount};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::future::BoxFuture;
@@ -29,13 +29,13 @@ use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_api::convert::orders::contact_email;
 use vestibule_engine::{
-    BUYER_LEN_MAX, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome, Places, Timestamp,
-    is_same_email, order_part,
+    BUYER_LEN_MAX, ExclusionStage, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome,
+    Places, Timestamp, is_same_email, order_part,
 };
 use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::views::{
-    FieldProblem, FormField, Forms, MarketingConsent, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
-    OrderNoteView, OrderSale, OrganiserOrder, ShortLink,
+    BuyerExclusion, FieldProblem, FormField, Forms, MarketingConsent, Moment, OrderDone, OrderHistoryEntry,
+    OrderHistoryEvent, OrderNoteView, OrderSale, OrganiserOrder, ShortLink,
 };
 
 /// Maximum number of audit log entries on an order's page.
@@ -419,9 +419,11 @@ pub(super) fn render_order(
         let keeps_readdressed_tickets = !app.ctx.level.supports(Feature::Reissue).await?;
         let total = current_total(&order, priced.as_ref());
         let tour = if order.user.is_counter_customer() { None } else { order.showtime.tour() };
+        let exclusion = if tour.is_some() { buyer_exclusion(&app, &order, zone.as_deref()).await? } else { None };
         let view = OrganiserOrder {
             order: id.to_string(),
             tour: tour.map(|tour| tour.to_string()),
+            exclusion,
             email,
             address: contact_email(&order).to_owned(),
             name,
@@ -472,6 +474,32 @@ pub(super) fn render_order(
         let settings = FrameSettings { heading, notice, ..FrameSettings::default() };
         visit.render(status, view, settings).await
     })
+}
+
+/// The exclusion that bars the buyer of an order from its tour.
+async fn buyer_exclusion(
+    app: &AppState,
+    order: &OrderView,
+    zone: Option<&str>,
+) -> Result<Option<BuyerExclusion>, Problem> {
+    if !app.ctx.level.supports(Feature::Review).await? {
+        return Ok(None);
+    }
+    let notice = with_retry(|| app.review.exclusion_of_buyer(order)).await?;
+    let Some(notice) = notice.filter(|notice| notice.readmitted_at.is_none()) else { return Ok(None) };
+    let exclusion = notice.exclusion;
+    let will_refund = match exclusion.stage {
+        ExclusionStage::Barring | ExclusionStage::Waiting | ExclusionStage::Refunding => {
+            offered_refund(order).is_some()
+        }
+        ExclusionStage::Finished | ExclusionStage::Undoing | ExclusionStage::Undone => false,
+    };
+    Ok(Some(BuyerExclusion {
+        number: exclusion.number.0,
+        at: moment(exclusion.at, zone),
+        reason: exclusion.reason,
+        refund_at: will_refund.then(|| moment(exclusion.refund_at, zone)),
+    }))
 }
 
 /// The refundable amount; `None` if the order is unpaid or has no places left.

@@ -2,7 +2,7 @@
 
 use super::cutoff::PreviewedGroup;
 use super::filter::require_signal;
-use super::people::{PersonPage, describe_people, resolve_list};
+use super::people::{Person, PersonPage, describe_people, resolve_list};
 use super::previews::{ExclusionPreview, read_impact};
 use super::service::{ReviewService, page_len, parse_cursor};
 use crate::common::audit_notes;
@@ -54,10 +54,25 @@ impl ReviewService {
             Selection::People(list) => {
                 let matches = resolve_list(&self.ctx, tour, list).await?;
                 let cluster = self.ctx.cluster.with_read_barrier();
+                let sample = matches.people.iter().copied().take(PARTICIPANTS_PER_ANSWER_MAX).collect();
                 let impact = read_impact(&cluster, tour, matches.people).await?;
-                Ok(ExclusionPreview { impact, cutoff: None, unmatched: matches.unmatched })
+                Ok(ExclusionPreview { impact, cutoff: None, sample, unmatched: matches.unmatched })
             }
         }
+    }
+
+    /// Describes the people of [`ExclusionPreview::sample`], or nobody to a caller who may not see buyers.
+    pub(crate) async fn describe_sample(
+        &self,
+        caller: Caller,
+        tour: TourId,
+        sample: &[UserId],
+    ) -> Result<Vec<Person>, ServiceError> {
+        self.require_own_tour(caller, tour).await?;
+        if sample.is_empty() || caller.require_scope(Scope::Orders).is_err() {
+            return Ok(Vec::new());
+        }
+        describe_people(&self.ctx, tour, sample.to_vec()).await
     }
 
     /// Stores an exclusion, which the shard then carries out by itself.
@@ -78,6 +93,10 @@ impl ReviewService {
             Selection::Group(filter) => group_target(tour, *filter, request.cutoff.as_deref())?,
             Selection::People(list) => list_target(resolve_list(&self.ctx, tour, list).await?.people)?,
         };
+        let selected = match &target {
+            ExclusionTarget::Group { people_max, .. } => *people_max as usize,
+            ExclusionTarget::People(people) => people.len(),
+        };
 
         let refund_delay = request.refund_delay;
         let new = NewExclusion { target, reason: reason.to_owned(), contact: contact.to_owned(), refund_delay };
@@ -86,7 +105,8 @@ impl ReviewService {
             Outcome::ExclusionBegun { exclusion } => Ok(exclusion),
             other => Err(other),
         })?;
-        note_exclusion(written.value);
+        audit_notes::exclusion(written.value);
+        audit_notes::count("people", selected);
         audit_notes::reason(reason);
         Ok(written)
     }
@@ -140,7 +160,7 @@ impl ReviewService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let number = exclusion_number(number)?;
         let applied = self.change_tour(caller, tour, key, TourChange::UndoExclusion(number)).await?;
-        note_exclusion(number);
+        audit_notes::exclusion(number);
         applied.into_write_result(None, |_| Ok(()))
     }
 
@@ -155,7 +175,7 @@ impl ReviewService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let number = exclusion_number(number)?;
         let applied = self.change_tour(caller, tour, key, TourChange::Readmit(number, user)).await?;
-        note_exclusion(number);
+        audit_notes::exclusion(number);
         audit_notes::created(user);
         applied.into_write_result(None, |_| Ok(()))
     }
@@ -191,10 +211,6 @@ impl ReviewService {
 
 fn exclusion_number(number: u64) -> Result<ExclusionNumber, ServiceError> {
     Ok(u16::try_from(number).map(ExclusionNumber).map_err(|_| Refusal::NoSuchExclusion)?)
-}
-
-fn note_exclusion(number: ExclusionNumber) {
-    audit_notes::created(format!("exclusion_{}", number.0));
 }
 
 /// The group as it was previewed. Nothing is read again, so a retry sends the same command.

@@ -13,9 +13,18 @@ fn name_of(kind: SignalKind) -> &'static str {
     words::SignalKind::from(kind).as_str()
 }
 
+/// The number of hexadecimal digits in a value. It is fixed, so that a shortened value can be refused.
+const fn value_len(kind: SignalKind) -> usize {
+    match kind {
+        SignalKind::Network | SignalKind::MailDomain | SignalKind::Label => 12,
+        SignalKind::Card => 16,
+    }
+}
+
 /// The text that stands for a group's value.
-pub(crate) fn format_signal(value: u64) -> String {
-    format!("{value:012x}")
+pub(crate) fn format_signal(kind: SignalKind, value: u64) -> String {
+    let len = value_len(kind);
+    format!("{value:0len$x}")
 }
 
 /// Reads the parameter `by`.
@@ -34,9 +43,13 @@ pub(crate) fn parse_signal_filter<'a>(
         let Some(text) = value_of(name).filter(|text| !text.is_empty()) else { continue };
         // `from_str_radix` alone would accept a sign.
         let is_hex = text.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let len = value_len(kind);
         match u64::from_str_radix(text, 16) {
-            Ok(value) if is_hex => filter = filter.with(kind, value),
-            _ => return Err(out_of_bounds(name, "expected the value of a group, such as 5f3a9c01d2e4")),
+            Ok(value) if is_hex && text.len() == len => filter = filter.with(kind, value),
+            _ => {
+                let expected = format!("expected all {len} hexadecimal digits of a value from the list of groups");
+                return Err(out_of_bounds(name, format!("{expected}: pages show only a part of it")));
+            }
         }
     }
     Ok(filter)

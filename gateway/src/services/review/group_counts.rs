@@ -46,10 +46,19 @@ pub(crate) struct SignalGroup {
     pub(crate) cards: u64,
 }
 
+/// The places and orders that have any value of a signal, whether or not their group is among the largest.
+#[derive(Debug)]
+pub(crate) struct SignalTotals {
+    pub(crate) places: u64,
+    pub(crate) orders: u64,
+    pub(crate) tickets: u64,
+}
+
 /// The largest groups of one signal, the largest first.
 #[derive(Debug)]
 pub(crate) struct SignalGroups {
     pub(crate) counted_at: Timestamp,
+    pub(crate) totals: SignalTotals,
     pub(crate) groups: Vec<SignalGroup>,
 }
 
@@ -118,11 +127,15 @@ impl GroupCounter {
         let by = grouping.by;
         let orders = read_orders(cluster, grouping).await?;
         // Only an order has a card.
-        let mut located = if by == SignalKind::Card || grouping.filter.card.is_some() {
-            self.ctx.blocking_pool.run(move || group_orders(by, &orders)).await?
+        let (totals, mut located) = if by == SignalKind::Card || grouping.filter.card.is_some() {
+            self.ctx.blocking_pool.run(move || (order_totals(by, &orders), group_orders(by, &orders))).await?
         } else {
             let (places, pages) = read_places(cluster, grouping).await?;
-            self.ctx.blocking_pool.run(move || group_places(by, places, &pages, &orders)).await?
+            let count = move || {
+                let totals = SignalTotals { places: places.len() as u64, ..order_totals(by, &orders) };
+                (totals, group_places(by, places, &pages, &orders))
+            };
+            self.ctx.blocking_pool.run(count).await?
         };
         match by {
             SignalKind::MailDomain => self.name_domains(cluster, grouping, &mut located).await?,
@@ -134,7 +147,7 @@ impl GroupCounter {
             }
             SignalKind::Network | SignalKind::Card => {}
         }
-        Ok(Arc::new(SignalGroups { counted_at, groups: located.into_iter().map(|it| it.group).collect() }))
+        Ok(Arc::new(SignalGroups { counted_at, totals, groups: located.into_iter().map(|it| it.group).collect() }))
     }
 
     /// Only the hash of a domain is stored, so its name is taken from the account of a member whose address still has it.
@@ -251,6 +264,13 @@ fn orders_by_value(by: SignalKind, orders: &[ReviewedOrder]) -> BTreeMap<u64, Ve
         }
     }
     by_value
+}
+
+/// The totals of the orders that have this signal, with the places that they used.
+fn order_totals(by: SignalKind, orders: &[ReviewedOrder]) -> SignalTotals {
+    let with_signal: Vec<_> = orders.iter().filter(|order| order.value(by).is_some()).collect();
+    let all = sum_orders(0, &with_signal);
+    SignalTotals { places: all.places, orders: all.orders, tickets: all.tickets }
 }
 
 /// The group of these orders, with the places that they used.

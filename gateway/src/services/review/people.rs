@@ -15,6 +15,8 @@ use vestibule_engine::{
 
 /// How many accounts are looked up concurrently.
 const LOOK_UP_CONCURRENCY: usize = 32;
+/// How many of a list's unreadable entries its error repeats.
+const QUOTES_MAX: usize = 20;
 /// How many characters of an unreadable entry its error repeats.
 const QUOTE_LEN_MAX: usize = 60;
 const EXPECTED: &str = "expected a reference of this tour, an order number, an email address or a user id";
@@ -67,9 +69,30 @@ impl Entry {
     }
 }
 
-/// Whether a text has a form that can name a person of this tour.
-pub(crate) fn is_person_entry(tour: TourId, text: &str) -> bool {
-    Entry::parse(tour, text.trim()).is_some()
+/// The entries of a list whose form cannot name a person of its tour.
+pub(crate) struct UnreadableEntries {
+    /// The number and the beginning of the first of them.
+    pub(crate) quotes: Vec<(u64, String)>,
+    /// How many others there are.
+    pub(crate) more: usize,
+}
+
+impl UnreadableEntries {
+    /// Each entry comes with the number by which staff find it, such as that of its line.
+    pub(crate) fn find<'a>(tour: TourId, entries: impl Iterator<Item = (u64, &'a str)>) -> Self {
+        let mut unreadable = entries.filter(|(_, text)| Entry::parse(tour, text.trim()).is_none());
+        let quote = |(number, text): (u64, &str)| (number, text.chars().take(QUOTE_LEN_MAX).collect::<String>());
+        let quotes = unreadable.by_ref().take(QUOTES_MAX).map(quote).collect();
+        Self { quotes, more: unreadable.count() }
+    }
+
+    fn to_error(&self) -> ServiceError {
+        let mut parts: Vec<_> = self.quotes.iter().map(|(number, text)| format!("entry {number}, {text:?}")).collect();
+        if self.more > 0 {
+            parts.push(format!("and {} more", self.more));
+        }
+        out_of_bounds("people", format!("cannot read {}: {EXPECTED}", parts.join("; ")))
+    }
 }
 
 /// The people whom a search names, sorted.
@@ -85,14 +108,9 @@ pub(super) async fn resolve_list(ctx: &Context, tour: TourId, list: &[String]) -
         let reason = format!("expected 1 to {EXCLUSION_LIST_LEN_MAX} entries, but there are {}", texts.len());
         return Err(out_of_bounds("people", reason));
     }
-    let mut entries = Vec::new();
-    for (position, text) in (1_usize..).zip(&texts) {
-        let Some(entry) = Entry::parse(tour, text) else {
-            let quote: String = text.chars().take(QUOTE_LEN_MAX).collect();
-            return Err(out_of_bounds("people", format!("entry {position}, {quote:?}, cannot be read: {EXPECTED}")));
-        };
-        entries.push(entry);
-    }
+    let Some(entries) = texts.iter().map(|text| Entry::parse(tour, text)).collect::<Option<Vec<_>>>() else {
+        return Err(UnreadableEntries::find(tour, (1_u64..).zip(texts.iter().copied())).to_error());
+    };
     let found = resolve(ctx, tour, entries).await?;
     let mut matches = Matches::default();
     for (text, people) in texts.into_iter().zip(found) {

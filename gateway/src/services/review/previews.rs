@@ -33,6 +33,8 @@ pub(crate) struct ExclusionPreview {
     pub(crate) impact: ExclusionImpact,
     /// For a group, the text that keeps later joiners out of its exclusion.
     pub(crate) cutoff: Option<String>,
+    /// Some of the people whom a list names, for staff to check.
+    pub(crate) sample: Vec<UserId>,
     /// The entries of a list that name nobody in the tour.
     pub(crate) unmatched: Vec<String>,
 }
@@ -92,7 +94,7 @@ impl GroupPreviews {
         let people = read_group(&cluster, tour, filter, &cutoff).await?;
         let previewed = PreviewedGroup { cutoff, people: people.len() as u32 };
         let impact = read_impact(&cluster, tour, people).await?;
-        Ok(ExclusionPreview { impact, cutoff: Some(previewed.to_text(tour, &filter)), unmatched: Vec::new() })
+        Ok(ExclusionPreview { impact, cutoff: Some(previewed.to_text(tour, &filter)), ..ExclusionPreview::default() })
     }
 }
 

@@ -196,7 +196,7 @@ async fn group_needs_the_cutoff_of_its_own_preview() {
     let tour = before_the_draw(&world).await;
     let target = json!({"group": {"network": "5f3a9c01d2e4"}});
     let own = preview(&tour, &target).await["cutoff"].take();
-    let foreign = preview(&tour, &json!({"group": {"card": "5f3a9c01d2e4"}})).await["cutoff"].take();
+    let foreign = preview(&tour, &json!({"group": {"label": "5f3a9c01d2e4"}})).await["cutoff"].take();
     for (cutoff, field) in [(Null, "cutoff"), (json!("00"), "cutoff"), (foreign, "cutoff"), (own, "group")] {
         let mut body = exclusion_of(target.clone());
         body["cutoff"] = cutoff;
@@ -218,7 +218,7 @@ async fn invalid_input_names_its_field_and_excludes_nobody() {
     let refused = [
         ("POST /exclusions/preview", json!({}), "people"),
         ("POST /exclusions/preview", json!({"group": {}}), "group"),
-        ("POST /exclusions/preview", json!({"group": {"network": "+5f"}}), "network"),
+        ("POST /exclusions/preview", json!({"group": {"network": "+f3a9c01d2e4"}}), "network"),
         ("POST /exclusions/preview", json!({"group": {"network": "5f", "card": ""}}), "card"),
         ("POST /exclusions/preview", json!({"group": {"network": "5f"}, "people": ["1-0042"]}), "people"),
         ("POST /exclusions/preview", json!({"people": vec!["1-0042"; 10_001]}), "people"),
@@ -236,14 +236,31 @@ async fn invalid_input_names_its_field_and_excludes_nobody() {
     for (route, body, field) in refused {
         assert_eq!(call(&tour, route, body).await.expect_problem(422, "out_of_bounds")["field"], field, "{route}");
     }
-    let mistyped = json!({"people": [guest.reference, "A-00001-U"]});
+    let mistyped = json!({"people": [guest.reference, "A-00001-U", "bob at example.org"]});
     let problem = call(&tour, "POST /exclusions/preview", mistyped).await.expect_problem(422, "out_of_bounds");
-    assert!(text(&problem["detail"]).contains("entry 2, \"A-00001-U\""), "{problem}");
-    call(&tour, "GET /groups/members?label=1&cursor=x", Null).await.expect_problem(400, "malformed_request");
+    let both = r#"entry 2, "A-00001-U"; entry 3, "bob at example.org""#;
+    assert!(text(&problem["detail"]).contains(both), "{problem}");
+    call(&tour, "GET /groups/members?label=00005f3a9c01&cursor=x", Null).await.expect_problem(400, "malformed_request");
     for route in ["GET /exclusions/1", "GET /exclusions/x", "GET /exclusions/1/people", "POST /exclusions/65537/undo"] {
         call(&tour, route, Null).await.expect_problem(404, "no_such_exclusion");
     }
     assert_eq!(state_of(&tour, &guest).await, "prequeue");
+}
+
+#[tokio::test(start_paused = true)]
+async fn incomplete_value_of_a_group_is_refused() {
+    let world = World::new();
+    let tour = before_the_draw(&world).await;
+    for (signal, value, len) in [("network", "5f3a9c", 12), ("card", "5f3a9c", 16), ("card", "5f3a9c01d2e4", 16)] {
+        let previewed = call(&tour, "POST /exclusions/preview", json!({"group": {signal: value}})).await;
+        let listed = call(&tour, &format!("GET /groups/members?{signal}={value}"), Null).await;
+        for response in [previewed, listed] {
+            let problem = response.expect_problem(422, "out_of_bounds");
+            assert_eq!(problem["field"], signal);
+            assert!(text(&problem["detail"]).contains(&format!("all {len} hexadecimal digits")), "{problem}");
+        }
+    }
+    assert_eq!(preview(&tour, &json!({"group": {"card": "00005f3a9c01d2e4"}})).await["people"], 0);
 }
 
 #[tokio::test(start_paused = true)]
@@ -372,7 +389,7 @@ async fn every_decision_is_audited() {
         r#"restore-turn ["reason|||Left by mistake"]"#.to_owned(),
         "exclusion-undo []".to_owned(),
         "readmit []".to_owned(),
-        format!(r#"exclude ["reason|||{REASON}"]"#),
+        format!(r#"exclude ["people||1","reason|||{REASON}"]"#),
         r#"tour ["review|off|on"]"#.to_owned(),
     ];
     assert_eq!(lines(&log, &["/action", "/detail"]), expected);

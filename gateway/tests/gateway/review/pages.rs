@@ -4,9 +4,9 @@ use super::fixture::{CONTACT, REASON, before_the_draw, between, exclude, referen
 use crate::support::World;
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all};
-use crate::support::shop::{HOUR, MINUTE, ORGANISATION, SECOND};
+use crate::support::shop::{HOUR, MINUTE, ORGANISATION, SECOND, text};
 use crate::support::tour::Tour;
-use serde_json::Value;
+use serde_json::{Value, json};
 use vestibule_engine::EXCLUSION_LIST_LEN_MAX;
 
 const TOUT: &str = "203.0.113.7";
@@ -72,6 +72,7 @@ async fn group_leads_to_its_members_and_can_be_narrowed() {
     }
     let mut staff = staff_on(&tour, "review").await;
     assert_eq!(between(&staff.page, "data-name=\"Queue places\">", "<"), "51");
+    assert!(between(&staff.page, "data-name=\"Queue places\">", "</td>").contains("> of 52<"), "{}", staff.page.html);
     let members = staff.page.link(&staff_path(&tour, "review/members?"));
 
     let narrowed = staff.page.link(&staff_path(&tour, "review?by=mailDomain&network="));
@@ -120,6 +121,14 @@ async fn group_is_excluded_once_and_as_previewed() {
     early.open(&round_path(&tour)).await.expect(200, "excluded");
     late.open(&round_path(&tour)).await.expect(200, "before");
     assert_contains_all(&staff.open(&staff_path(&tour, "review")).await.html, &["Exclusion 1", "Waiting to refund"]);
+
+    let exclusion = staff_path(&tour, "exclusions/1");
+    let facts = ["<dt>People selected</dt><dd>2</dd>", "doesn’t keep the network"];
+    assert_contains_all(&staff.open(&exclusion).await.html, &facts);
+    let log = staff.open("/organiser/log").await;
+    assert_contains_all(&log.html, &["People selected: 2", ">Exclusion 1</a>"]);
+    assert_eq!(log.link(&exclusion), exclusion);
+    assert!(!log.contains("exclusion_1") && !log.contains(&format!(">{}", tour.id)), "{}", log.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -210,6 +219,76 @@ async fn unreadable_entry_is_shown_with_its_line() {
     assert_eq!(page.status, 422);
     assert_contains_all(&page.html, &["Line 3:", "<bdi>bob at example.org</bdi>", ">ann@example.org\r\n"]);
     assert_contains_all(&staff.submit(&preview, &[("people", " ,; ")]).await.html, &["Enter 1 to 10,000"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn first_twenty_unreadable_entries_are_shown_at_once() {
+    let world = world();
+    let tour = before_the_draw(&world).await;
+    let mut staff = staff_on(&tour, "review").await;
+    let list = format!("ann@example.org\r\n{}", "no address\r\n".repeat(23));
+    let page = staff.submit(&staff_path(&tour, "exclusions/preview"), &[("people", &list)]).await;
+    assert_contains_all(&page.html, &["Please correct or remove", "Line 2:", "Line 21:", "and 3 more"]);
+    assert!(!page.contains("Line 1:") && !page.contains("Line 22:"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn preview_of_a_list_names_its_people_to_those_who_may_see_orders() {
+    let world = world();
+    let tour = Tour::open(&world).await;
+    let ann = tour.admit().await;
+    let order = tour.buy(&ann, 0, 2, "ann@example.org").await;
+    let preview = staff_path(&tour, "exclusions/preview");
+    let mut staff = staff_on(&tour, "review").await;
+    let page = staff.submit(&preview, &[("people", &order)]).await;
+    assert_contains_all(&page.html, &["People on the list", "<bdi>ann@example.org</bdi>"]);
+    assert!(!page.contains("people are shown"));
+
+    let key = json!({"name": "Review", "scopes": ["sales"], "expiresAt": "2027-01-01T00:00:00Z"});
+    let key = text(&tour.staff("POST /api-keys", key).await["key"]);
+    let mut limited = Browser::new(&world).with_header("authorization", &format!("Bearer {key}"));
+    let page = limited.send("POST", &preview, format!("key=1&people={order}")).await;
+    assert!(page.contains("Tickets to refund") && !page.contains("ann@example.org"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn preview_of_a_long_list_names_fifty_people() {
+    let world = world();
+    let tour = before_the_draw(&world).await;
+    let mut references = Vec::new();
+    for _ in 0..51 {
+        references.push(join_from(&tour, TOUT).await.1);
+    }
+    let mut staff = staff_on(&tour, "review").await;
+    let page = staff.submit(&staff_path(&tour, "exclusions/preview"), &[("people", &references.join("\r\n"))]).await;
+    assert_contains_all(&page.html, &["Exclude 51 people", "Only 50 of 51 people are shown"]);
+    assert_eq!(page.html.matches("No email address").count(), 50);
+}
+
+#[tokio::test(start_paused = true)]
+async fn order_page_tells_staff_of_the_exclusion_and_its_refund() {
+    const EXCLUDED: &str = "This buyer was excluded from the sale";
+    const REFUND: &str = "unused tickets will be refunded from";
+    let world = world();
+    let tour = Tour::open(&world).await;
+    let ann = tour.admit().await;
+    let order = tour.buy(&ann, 0, 2, "ann@example.org").await;
+    let path = format!("/organiser/orders/{order}");
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    assert!(!staff.open(&path).await.contains(EXCLUDED));
+
+    exclude(&tour, &[&order]).await;
+    assert_contains_all(&staff.open(&path).await.html, &[EXCLUDED, REASON, REFUND, ">Exclusion 1</a>"]);
+
+    world.advance(HOUR + MINUTE).await;
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let page = staff.open(&path).await;
+    assert!(page.contains(EXCLUDED) && !page.contains(REFUND), "{}", page.html);
+
+    staff.open(&staff_path(&tour, "exclusions/1")).await;
+    staff.submit(&staff_path(&tour, "exclusions/1/readmit"), &[]).await;
+    let page = staff.open(&path).await;
+    assert!(page.status == 200 && !page.contains(EXCLUDED), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]

@@ -61,7 +61,7 @@ impl Group {
     pub(super) fn name(&self, kind: SignalKind) -> Option<String> {
         let value = self.filter.value(kind)?;
         let padding_len = if kind == SignalKind::Label { LABEL_PADDING_LEN } else { 0 };
-        let short_value = || format_signal(value).chars().skip(padding_len).take(SHORT_VALUE_LEN).collect();
+        let short_value = || format_signal(kind, value).chars().skip(padding_len).take(SHORT_VALUE_LEN).collect();
         Some(self.names.get(&kind).cloned().unwrap_or_else(short_value))
     }
 
@@ -69,7 +69,7 @@ impl Group {
     pub(super) fn query(&self) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
         for kind in SignalKind::ALL {
-            query.extend_pairs(self.filter.value(kind).map(|value| (signal_word(kind), format_signal(value))));
+            query.extend_pairs(self.filter.value(kind).map(|value| (signal_word(kind), format_signal(kind, value))));
         }
         query.extend_pairs(self.names.get(&SignalKind::MailDomain).map(|name| (DOMAIN, name)));
         query.finish()

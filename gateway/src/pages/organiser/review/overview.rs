@@ -13,7 +13,7 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{Patch, RoundValue, SignalKind, TourId};
-use vestibule_web::views::{Forms, GroupRow, GroupTable, ReviewPage};
+use vestibule_web::views::{Forms, GroupRow, GroupTable, GroupTotals, ReviewPage, UnreadableList};
 
 /// `GET /organiser/tours/{tour}/review`
 pub(crate) async fn show_page(
@@ -26,7 +26,7 @@ pub(crate) async fn show_page(
     let by = query.text("by").map(parse_signal_kind).transpose()?.unwrap_or(SignalKind::Network);
     let within = Group::of_query(&tour, &query).await?;
     let forms = Forms { done: query.text("done").map(str::to_owned), ..Forms::default() };
-    render(&tour, visit, by, &within, forms).await
+    render(&tour, visit, by, &within, forms, UnreadableList::default()).await
 }
 
 /// `POST /organiser/tours/{tour}/review`
@@ -47,9 +47,10 @@ pub(super) async fn render_rejected(
     mut visit: Visit,
     within: &Group,
     forms: Forms,
+    unreadable: UnreadableList,
 ) -> Result<Response, Problem> {
     visit.path = tour.path("review");
-    render(tour, visit, within.next_signal().unwrap_or(SignalKind::Network), within, forms).await
+    render(tour, visit, within.next_signal().unwrap_or(SignalKind::Network), within, forms, unreadable).await
 }
 
 async fn render(
@@ -58,6 +59,7 @@ async fn render(
     by: SignalKind,
     within: &Group,
     forms: Forms,
+    unreadable: UnreadableList,
 ) -> Result<Response, Problem> {
     let exclusions = with_retry(|| tour.app.review.list_exclusions(tour.caller, tour.id)).await?;
     let groups = if tour.status.has_review { Some(group_table(tour, &visit, by, within).await?) } else { None };
@@ -67,6 +69,7 @@ async fn render(
         groups,
         exclusions: exclusions.into_iter().rev().map(|it| exclusion_row(tour, it)).collect(),
         forms,
+        unreadable,
     };
     visit.render(status, view, tour.frame_settings()).await
 }
@@ -76,11 +79,17 @@ async fn group_table(tour: &TourContext, visit: &Visit, by: SignalKind, within: 
     let deadline = visit.started_at + tour.app.ctx.config.request_timeout / 2;
     let count = with_retry(|| tour.app.review.list_groups(tour.caller, tour.id, by, within.filter));
     let counted = tokio::time::timeout_at(deadline, count).await.ok().transpose()?;
+    let totals = counted.as_ref().map(|it| GroupTotals {
+        places: it.totals.places,
+        orders: it.totals.orders,
+        tickets: it.totals.tickets,
+    });
     Ok(GroupTable {
         by: signal_word(by),
         signals: SignalKind::ALL.map(signal_word).into(),
         within: within.view(),
         counted_at: counted.as_ref().map(|it| tour.moment(it.counted_at)),
+        totals: totals.unwrap_or_default(),
         rows: counted.iter().flat_map(|it| &it.groups).map(|counts| group_row(within, by, counts)).collect(),
     })
 }

@@ -4,6 +4,7 @@
 use super::context::TourContext;
 use super::group::Group;
 use super::overview;
+use super::rows::person_rows;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
@@ -11,7 +12,7 @@ use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::money;
 use crate::pages::shared::visit::Visit;
-use crate::services::{ExclusionPreview, ExclusionRequest, Selection, is_person_entry};
+use crate::services::{ExclusionPreview, ExclusionRequest, Selection, UnreadableEntries};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -19,7 +20,7 @@ use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{EXCLUSION_LIST_LEN_MAX, Millis, REFUND_DELAY_DEFAULT, REFUND_DELAY_MAX, TourId};
 use vestibule_seatlist::whole_number;
-use vestibule_web::views::{ExclusionPreviewPage, Forms, ListErrorView};
+use vestibule_web::views::{ExclusionPreviewPage, Forms, UnreadableEntry, UnreadableList};
 
 const HOUR: Millis = Millis::from_secs(3_600);
 const PEOPLE: &str = "people";
@@ -28,8 +29,6 @@ const CONTACT: &str = "exclude-contact";
 const DELAY: &str = "exclude-delay";
 /// No field has this name, so its error appears at the top of the page.
 const PAGE: &str = "page";
-/// How many characters of an unreadable entry its error repeats.
-const QUOTE_LEN_MAX: usize = 60;
 
 /// A submitted group or list.
 struct Submission {
@@ -132,13 +131,11 @@ impl Submission {
         let tour = &self.tour;
         let preview = match self.preview(&visit).await {
             Ok(preview) => preview,
-            Err(problem) => {
-                let forms = self.explain_selection(problem)?;
-                return overview::render_rejected(tour, visit, &self.group, forms).await;
-            }
+            Err(problem) => return self.render_rejected(visit, problem).await,
         };
         let is_counting = preview.is_none();
-        let ExclusionPreview { impact, cutoff, unmatched } = preview.unwrap_or_default();
+        let ExclusionPreview { impact, cutoff, sample, unmatched } = preview.unwrap_or_default();
+        let sample = with_retry(|| tour.app.review.describe_sample(tour.caller, tour.id, &sample)).await?;
         let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
         let view = ExclusionPreviewPage {
             tour: tour.header.clone(),
@@ -147,6 +144,7 @@ impl Submission {
             cutoff,
             people: impact.people,
             already_excluded: impact.already_excluded,
+            sample: person_rows(tour, sample),
             unmatched,
             places: impact.places,
             unpaid_orders: impact.unpaid_orders,
@@ -162,17 +160,13 @@ impl Submission {
     }
 
     /// Says why the group or the list has no preview. Any other problem is passed on.
-    fn explain_selection(&self, problem: Problem) -> Result<Forms, Problem> {
-        let refused = [("people", PEOPLE, "exclude-people"), ("group", PAGE, "exclude-group")];
-        let mut forms = self.forms(FormReader::new(&self.form).reject_refused(problem, &refused)?);
-        let unreadable = self.entries().find(|(_, entry)| !is_person_entry(self.tour.id, entry));
-        forms.list_error = unreadable.map(|(line, entry)| ListErrorView {
-            line,
-            column: None,
-            text: entry.chars().take(QUOTE_LEN_MAX).collect(),
-            reason: "exclude-entry",
-        });
-        Ok(forms)
+    async fn render_rejected(&self, visit: Visit, problem: Problem) -> Result<Response, Problem> {
+        let UnreadableEntries { quotes, more } = UnreadableEntries::find(self.tour.id, self.entries());
+        let list_error = if quotes.is_empty() { "exclude-people" } else { "exclude-entries" };
+        let refused = [("people", PEOPLE, list_error), ("group", PAGE, "exclude-group")];
+        let forms = self.forms(FormReader::new(&self.form).reject_refused(problem, &refused)?);
+        let entries = quotes.into_iter().map(|(line, text)| UnreadableEntry { line, text }).collect();
+        overview::render_rejected(&self.tour, visit, &self.group, forms, UnreadableList { entries, more }).await
     }
 }
 

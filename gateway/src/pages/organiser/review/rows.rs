@@ -13,6 +13,7 @@ pub(super) fn exclusion_row(tour: &TourContext, exclusion: ExclusionView) -> Exc
         number: exclusion.number.0,
         at: tour.moment(exclusion.at),
         signals: exclusion.signals.into_iter().map(signal_word).collect(),
+        selected: exclusion.selected,
         stage: words::ExclusionStage::from(exclusion.stage).as_str(),
         reason: exclusion.reason,
         contact: exclusion.contact,
