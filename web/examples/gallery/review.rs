@@ -5,8 +5,8 @@ use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
     BuyerExclusion, CurrentMember, CursorLinks, EntrantRow, EntrantsPage, ExclusionPage, ExclusionPreviewPage,
     ExclusionRow, Forms, GroupMembersPage, GroupRow, GroupSignal, GroupTable, GroupTotals, GroupView, InheritedView,
-    OrderLink, OrganiserOrder, PersonExclusion, PersonRow, PlaceRow, ReviewPage, RoundName, SupportPage, TourHeader,
-    UnreadableEntry, UnreadableList,
+    OrderLink, OrganiserOrder, PersonExclusion, PersonRow, PlaceRow, Planner, ReviewPage, RoundName, SupportPage,
+    TourHeader, UnreadableEntry, UnreadableList,
 };
 
 const ROOT: &str = "/organiser/tours/tour_3";
@@ -285,7 +285,10 @@ fn add_planner_steps(samples: &mut Vec<Sample>) {
         step.joinable_review = Some(position);
         step.offers_review = true;
     }
-    let restricted = add_variant(samples, "tour-review", "restricted").review_step();
+    let restricted = add_variant(samples, "tour-review", "restricted");
+    // This form has no fields for a presale.
+    restricted.view::<Planner>().wrong.clear();
+    let restricted = restricted.review_step();
     restricted.offers_review = true;
     restricted.inherited = Some(InheritedView {
         is_copy: true,
