@@ -239,9 +239,17 @@ pub(super) fn entered_waitlist(command: &ShardCommand) -> Option<&EnterWaitlist>
     }
 }
 
-/// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way.
+/// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way or to come.
 pub(crate) fn is_left_to_staff(view: &MoneyView) -> bool {
-    let mut refunds = view.payment_history.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
-    !refunds.clone().any(|it| it.is_under_way())
-        && refunds.any(|it| it.state == TransactionState::Failed && !it.reference.is_empty())
+    let of_kind = |kind| view.payment_history.transactions.iter().filter(move |it| it.kind == kind);
+    let refunds = of_kind(TransactionKind::Refund);
+    let bounced = refunds.clone().filter(|it| it.state == TransactionState::Failed && !it.reference.is_empty());
+    let bounced_amount: i64 = bounced.map(|it| it.amount.amount).sum();
+    // A gateway still refunds a second payment that is due in full.
+    let is_still_to_refund = of_kind(TransactionKind::Payment).any(|payment| {
+        payment.state == TransactionState::Done
+            && !refunds.clone().any(|it| it.of == Some(payment.id))
+            && view.order.refund_due.amount >= bounced_amount + payment.amount.amount
+    });
+    bounced_amount > 0 && !is_still_to_refund && !refunds.clone().any(|it| it.is_under_way())
 }

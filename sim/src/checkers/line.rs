@@ -49,6 +49,8 @@ struct Ticket {
     is_back: bool,
     /// Whether its latest call was a repeated one, which has a deadline of its own.
     is_recalled: bool,
+    /// Whether staff or a readmission gave it back after the cursor had passed it.
+    is_restored: bool,
     heard: BuyerActivity,
 }
 
@@ -311,6 +313,7 @@ impl QueueModel {
                     has_missed: false,
                     is_back: false,
                     is_recalled: false,
+                    is_restored: false,
                     heard: BuyerActivity::default(),
                 });
             }
@@ -673,7 +676,7 @@ impl Checker for Lines {
                         TicketState::Prequeue | TicketState::Waiting | TicketState::Called if is_closed => {
                             TicketState::Closed
                         }
-                        TicketState::Expired if view.state == TicketState::Left && line.may_have_left(ticket) => {
+                        TicketState::Expired if view.state == TicketState::Left && ticket.may_have_left() => {
                             TicketState::Left
                         }
                         state => state,

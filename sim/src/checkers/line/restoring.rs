@@ -5,16 +5,18 @@
 use super::{Lines, QueueModel, Ticket, is_over};
 use vestibule_engine::{Event, QueueState, ShowtimeId, TicketNumber, TicketState, Timestamp, UserId};
 
-impl QueueModel {
-    /// Whether a ticket that missed its call may count as given up. That happens to a restored winner whose turn ends while
-    /// other winners of their first call still wait for an invitation, and no event says so.
-    pub(super) fn may_have_left(&self, ticket: &Ticket) -> bool {
-        self.ballot.is_some() && ticket.is_recalled && ticket.has_missed
+impl Ticket {
+    /// Whether a missed call may count as given up. That happens to a restored turn that ends before the ticket's first call
+    /// does, because an outage or a late invitation has extended that. No event says so.
+    pub(super) fn may_have_left(&self) -> bool {
+        self.is_restored && self.has_missed
     }
+}
 
+impl QueueModel {
     /// The tickets of this user that wait, have their turn, or can return to their position.
     fn unused_tickets_of(&self, user: UserId) -> impl Iterator<Item = TicketNumber> {
-        let is_unused = |ticket: &Ticket| !is_over(ticket.state) || ticket.has_missed && !self.may_have_left(ticket);
+        let is_unused = |ticket: &Ticket| !is_over(ticket.state) || ticket.has_missed && !ticket.may_have_left();
         let unused = self.tickets.iter().zip(1..).filter(move |(ticket, _)| ticket.user == user && is_unused(ticket));
         unused.map(|(_, number)| TicketNumber(number))
     }
@@ -43,6 +45,7 @@ impl QueueModel {
         let ticket = self.step(number, &[TicketState::Left, TicketState::Expired, TicketState::Done], state)?;
         ticket.has_missed = false;
         ticket.is_back = is_passed;
+        ticket.is_restored |= is_passed;
         self.current.insert(user, number);
         Ok(())
     }
